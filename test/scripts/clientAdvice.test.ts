@@ -301,6 +301,12 @@ describe('the printed option cures', () => {
     );
   });
 
+  test("BullMQ, whose worker's two connections share one block", async () => {
+    const advice = await proveCure(['', bullMq, 'managed', ['demoted', 'silent'], '', /^socketTimeout: 15000, rec/]);
+    expect(advice.match(/\(opened by bullmq, .*clientAdvice\.test\.ts:\d+\)/g)).toHaveLength(2);
+    expect(advice).toMatch(/, with the connections 'bull:\S+' and one without a name, stays/);
+  });
+
   test('two failures of node-redis, whose socket options are merged', async () => {
     const merged = /^socket: { socketTimeout: 5000, reconnectStrategy: [^:]* }, pingInterval: 1000,$/;
     await proveCure(['', writer(nodeRedis), 'managed', ['restarted', 'silent'], NODE_GIVES_UP, merged]);

@@ -7,6 +7,7 @@ import type { ClientAdvice, PlacedOption } from '../everyFault/clientAdvice.ts';
 
 const LABEL = 'Advice: ';
 const CLIENTS_MAX = 10;
+const UNNAMED = 'one without a name';
 
 const SYMPTOM_TEXTS: Readonly<Record<ClientAdvice['symptom'], string>> = {
   gaveUp: 'has stopped reconnecting',
@@ -16,14 +17,22 @@ const SYMPTOM_TEXTS: Readonly<Record<ClientAdvice['symptom'], string>> = {
   listening: 'listens on a dead connection',
 };
 
-/** Names a client. The name is the same in each run of a sweep. */
-const clientText = ({ library, connectionName, machine, opener, line }: ClientAdvice): string => {
+type SameClient = readonly [ClientAdvice, ...ClientAdvice[]];
+
+/** The connections that a package opens for one line of the user share their options, as those of a worker do. */
+const clientKey = ({ library, machine, opener, line, connectionName }: ClientAdvice): string =>
+  JSON.stringify([library, machine, opener, line, opener !== undefined && line !== undefined ? null : connectionName]);
+
+const clientText = (advice: SameClient): string => {
+  const [{ library, machine, opener, line }] = advice;
+  const names = [...new Set(advice.map(({ connectionName: name }) => (name === undefined ? UNNAMED : `'${name}'`)))];
   const origin = [opener === undefined ? [] : `opened by ${opener}`, line ?? []].flat().join(', ');
   return [
     `The ${library} client`,
-    connectionName === undefined ? '' : ` '${connectionName}'`,
+    names.length === 1 && names[0] !== UNNAMED ? ` ${names[0]}` : '',
     machine === BODY_MACHINE ? '' : ` of '${machine}'`,
     origin === '' ? '' : ` (${origin})`,
+    names.length > 1 ? `, with the connections ${listText(names.toSorted(), 'and')},` : '',
   ].join('');
 };
 
@@ -45,20 +54,20 @@ const propertiesCode = (options: readonly PlacedOption[], depth: number): string
     })
     .join(', ');
 
-const blockOf = (advice: readonly [ClientAdvice, ...ClientAdvice[]]): readonly string[] => {
+const blockOf = (advice: SameClient): readonly string[] => {
   const symptoms = groupBy(advice, ({ symptom }) => symptom).map(
     (same) => `${SYMPTOM_TEXTS[same[0].symptom]} (${[...new Set(same.map(({ fault }) => fault))].join(', ')})`,
   );
   const options = merged(advice.flatMap((one) => one.options));
   return [
-    `${clientText(advice[0])} ${listText(symptoms, 'and')}. Set in its options:`,
+    `${clientText(advice)} ${listText(symptoms, 'and')}. Set in its options:`,
     `  ${propertiesCode(options, 0)},`,
     ...new Set(options.flatMap(({ price }) => price)),
   ].map((line, index) => (index === 0 ? LABEL : ' '.repeat(LABEL.length)) + line);
 };
 
 export const adviceParagraphs = (advice: readonly ClientAdvice[]): readonly (readonly string[])[] => {
-  const clients = groupBy(advice, clientText);
+  const clients = groupBy(advice, clientKey);
   const rest = clients.length - CLIENTS_MAX;
   return [
     ...clients.slice(0, CLIENTS_MAX).map(blockOf),
