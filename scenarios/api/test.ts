@@ -68,6 +68,11 @@ export interface SimulateOptions extends BinaryOptions {
   readonly deployment?: UpTarget;
   /** The version that the servers behave as. Default: that of the deployment, or `redis-7.0`. */
   readonly version?: VersionName;
+  /**
+   * The commands that the test sends although the servers lack them, such as `HEXPIRE` or `CLIENT NO-TOUCH`, to try a
+   * fallback. Any other missing command fails the test, even if its error is caught.
+   */
+  readonly missingCommands?: readonly string[];
   /** Changes to the configuration of the servers. */
   readonly settings?: Settings;
   /** The number of seeds, from 1, or a list of them. `FAULTLINE_SEED` and `FAULTLINE_SEEDS` override it. Default: 1. */
@@ -102,6 +107,7 @@ const OPTIONS: FieldDescriptions<SimulateOptions> = {
   ...BINARY_OPTIONS,
   deployment: predicateField('a name, a path, a topology or a scenario', (value) => isPath(value) || isObject(value)),
   version: VERSION_FIELD,
+  missingCommands: listOf(FREE_TEXT),
   settings: entries(
     Infinity,
     predicateField('a string, a number or a boolean', (value) =>
@@ -158,6 +164,7 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
     outside: new OutsideState(body, options.shared ?? []),
     limitMs,
     addOns: options.addOns,
+    missingCommands: options.missingCommands,
     servers,
     formsMs,
     modules,

@@ -106,6 +106,8 @@ export class AppTraffic implements AppRequestIndex {
   writtenReplica: string | null = null;
   readonly scripts: AppScripts;
   readonly health: AppHealth;
+  /** Called for each reply, including those to handshakes and inside a transaction. It must not affect the run. */
+  onReply: ((sent: SentCommand, reply: Reply) => void) | null = null;
   /**
    * The server that executed each idempotent write, such as SADD. If the reply was lost, a retry that succeeds on the
    * same server without changing anything shows that the first attempt took effect.
@@ -294,6 +296,7 @@ export class AppTraffic implements AppRequestIndex {
     const error = reply instanceof ErrorReply ? reply.text : null;
     this.complete(sent, error === null ? 'ok' : 'failed');
     this.context.log?.ended(sent, 'answered', reply);
+    this.onReply?.(sent, reply);
     if (error === null ? isScriptLoad(name, sent.argv) : error.startsWith('NOSCRIPT'))
       this.scripts.continues(sent, now());
     if (!isData && now() - sentAt > LATE_MICROS) health.unheard(sentAt);

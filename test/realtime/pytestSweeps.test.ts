@@ -89,6 +89,20 @@ if (hasToolchain(PYTEST)) {
     expect(answers.status, answers.output).toBe(0);
   });
 
+  test('a command that the servers lack fails its Python test', { timeout: 180_000 }, async () => {
+    const command = ['pytest', '--tb=short', 'test_missing_commands.py'] as const;
+    const missing = (await runInCopy('test/support/pythonSweeps', command, {}, parent)).output;
+    const sections = missing.split(/^[_=]{3,} /m).filter((section) => section.startsWith('test_fails_'));
+    expect(missing).toContain('4 failed, 3 passed');
+    expect(sections.map((text) => /has no command (\S+),/.exec(text)?.[1])).toEqual([
+      'HEXPIRE',
+      'JSON.GET',
+      'HEXPIRE',
+      'HEXPIRE',
+    ]);
+    expect(sections[0]).toMatch(/--as redis-7\.4.*faultline_missing_commands\("HEXPIRE"\)/s);
+  });
+
   test.each(Object.entries(FAILURES))('the report of the Python test %s explains its failure', (name, pieces) => {
     let rest = output.split(/^[_=]{3,} /m).find((section) => section.startsWith(`test_${name} _`)) ?? '';
     for (const piece of pieces) {

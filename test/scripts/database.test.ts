@@ -362,3 +362,34 @@ test.for([
 ] as const)('the machine %s cannot have a database', async ([machine, problem]) =>
   expect((await failureOf((sim) => sim.startDatabase(machine, shop))).message).toContain(problem),
 );
+
+describe('an SQL error that is caught in a sweep', () => {
+  /** A task runs `always`, and after a lost reply `afterFault`. It catches every error, as a web framework does. */
+  const sweep =
+    (always: readonly string[], afterFault: readonly string[]): Body =>
+    (db, sim) => {
+      const work = async () => {
+        const [client, redis] = [await clientOf(db.url), new Redis(sim.url).on('error', () => {})];
+        const isRepeated = (await redis.incr('n')) === 2;
+        for (const sql of [...always, ...(isRepeated ? afterFault : [])]) await client.query(sql).catch(() => {});
+      };
+      return sim.everyFault(() => sim.spawn('a', work), { kinds: ['replyLost'], recovery: false });
+    };
+
+  test.for([
+    ["UPDATE orders SET note = 'private' WERE id = 1", /'a' sent SQL with a syntax error \(42601\).*note = '…' WERE/s],
+    ['DELETE FROM ordres', /an undefined table \(42P01\).*DELETE FROM ordres/s],
+    ['SELECT nose FROM orders', /an undefined column/],
+    ['SELECT nwo()', /an undefined function/],
+  ] as const)('fails the test if only a fault leads to %s', async ([sql, expected]) =>
+    expect(await messageOf(sweep(['SELECT * FROM migrations'], [sql]))).toMatch(expected),
+  );
+
+  test('passes if it also occurs without a fault', () =>
+    check(sweep(["SELECT 1, 'a' FROM migrations"], ["SELECT 2, 'b' FROM migrations"])));
+
+  test('passes if the code then creates what was missing', () =>
+    check(sweep([], ['SELECT * FROM failures', 'CREATE TABLE failures ()'])));
+
+  test('passes if a fault can cause it', () => check(sweep([], ['INSERT INTO orders (id) VALUES (1)'])));
+});

@@ -231,8 +231,8 @@ describe('what fails a sweep', () => {
     ],
     [
       'a rejection without a fault',
-      /^ERR unknown command.*must succeed when there is no fault/s,
-      (sim) => sim.everyFault(() => io(sim).call('NOPE')),
+      /^ERR wrong number of arguments.*must succeed when there is no fault/s,
+      (sim) => sim.everyFault(() => io(sim).call('GET')),
     ],
     [
       'a promise for a function',

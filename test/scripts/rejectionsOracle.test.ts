@@ -4,6 +4,8 @@
  */
 import assert from 'node:assert';
 import { createServer, get } from 'node:http';
+import { createRequire } from 'node:module';
+import { DatabaseSync } from 'node:sqlite';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { describe, expect, test } from 'vitest';
@@ -65,6 +67,39 @@ const wrapped = (call: () => unknown) => {
   }
 };
 
+const require = createRequire(import.meta.url);
+const load = (specifier: string) => import(/* @vite-ignore */ specifier);
+const sqlite = (sql: string) => new DatabaseSync(':memory:').exec(`CREATE TABLE t (id UNIQUE); ${sql}`);
+const coded = (code: string) => Object.assign(new Error('the query failed'), { code });
+const rejectWith = (members: object) => Promise.reject(Object.assign(new Error('the order failed'), members));
+
+/** Each throws an error that no fault causes. */
+const MISTAKES: Record<string, () => unknown> = {
+  'a missing file of import': () => load('./absent.mjs'),
+  'a missing package of import': () => load('absent-package'),
+  'a missing file of require': () => require('./absent.cjs'),
+  'a path that a package does not export': () => require('vitest/absent'),
+  'a missing built-in module': () => require('node:absent'),
+  'a wrapped missing module': () => wrapped(() => require('absent-package')),
+  "a missing module's message behind a prefix": () =>
+    load('./absent.mjs').catch(({ message }) => Promise.reject(new Error(`order: ${message}`))),
+  'a syntax error of SQLite': () => sqlite('SELEC 1'),
+  'a missing table of SQLite': () => sqlite('SELECT * FROM absent'),
+  'a missing column of SQLite': () => sqlite('INSERT INTO t (absent) VALUES (1)'),
+  'a missing function of SQLite': () => wrapped(() => sqlite('SELECT absent()')),
+  'a syntax error of PostgreSQL': () => Promise.reject(coded('42601')),
+  'a missing table in the manner of Sequelize': () => rejectWith({ original: coded('42P01') }),
+  'a missing column in the manner of TypeORM': () => rejectWith({ driverError: coded('42703') }),
+  'a missing table in the manner of Prisma': () => Promise.reject(coded('P2021')),
+};
+
+/** Each throws an error that a repeated or interrupted call can cause. */
+const CONFLICTS: Record<string, () => unknown> = {
+  'a duplicate key of SQLite': () => sqlite('INSERT INTO t VALUES (1), (1)'),
+  'a duplicate key of PostgreSQL': () => Promise.reject(coded('23505')),
+  'a duplicate table of PostgreSQL': () => rejectWith({ original: coded('42P07') }),
+};
+
 /** Each throws, and says whether a fault can excuse that. */
 const ERRORS: Record<string, readonly [isExcusable: boolean, (sim: Simulation) => unknown]> = {
   'a plain error': [true, () => Promise.reject(new Error('taken twice'))],
@@ -111,6 +146,21 @@ describe.for(Object.entries(CLIENTS).map(([name, client], index) => ({ name, cli
     });
   },
 );
+
+describe('after a failed call, and with a body that reads the status', () => {
+  const bodyOf =
+    (raise: () => unknown): Body =>
+    async (sim) => {
+      const work = () => io(sim, { maxRetriesPerRequest: 0 }).incr('n').catch(raise);
+      return (await sim.everyFault(work, LOST)).status;
+    };
+
+  test.for(Object.entries(MISTAKES))('%s fails the test', async ([, raise]) =>
+    expect((await failureOf(bodyOf(raise))).message).toMatch(/passes without a fault, but fails with.*1\. replyLost/s),
+  );
+
+  test.for(Object.entries(CONFLICTS))('%s is an answer', ([, raise]) => run(bodyOf(raise)));
+});
 
 test("a client's own error is an answer, also if Faultline does not know the client", () =>
   run((sim) => {

@@ -35,6 +35,7 @@ import { type LiveResult, LiveResults, completed } from './liveResults.ts';
 import type { UpOptions } from './upOptions.ts';
 import { Pacer } from './pacer.ts';
 import { LOOPBACK } from './realPort.ts';
+import { LiveMissingCommands } from './liveMissingCommands.ts';
 import { LiveSweep } from './liveSweep.ts';
 import { LIVE_FAULTS } from './roundRequests.ts';
 import { ServerTls } from './serverTls.ts';
@@ -97,6 +98,8 @@ export class LiveDeployment extends Faults {
   readonly judgements: Judgements;
   /** The sweep that the control API runs. */
   readonly sweep: LiveSweep = new LiveSweep(this, (connection) => this.gateway.hangUp(connection));
+  /** The commands that clients have sent although the servers lack them, for the control API. */
+  readonly missingCommands: LiveMissingCommands = new LiveMissingCommands();
   private readonly scenario: ResolvedScenario;
   private readonly options: UpOptions;
   private readonly gateway: Gateway;
@@ -350,6 +353,7 @@ export class LiveDeployment extends Faults {
     // were paused during start-up, it would never accept a connection.
     const isHeld = holdsPlan && run.world.plan.length > 0 && run.world.probes.some(({ write }) => write.successes > 0);
     const current: CurrentRun = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
+    this.missingCommands.watch(run.world);
     run.events.onEvent = (event) => this.onEvent?.(event);
     if (!isHeld) pacer.start(atMicros);
     return current;

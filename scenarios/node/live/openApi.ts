@@ -133,6 +133,14 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
     unrecovered: typed(['string', 'null'], 'the first of the `problems`'),
     problems: listOf(typed('string', 'something that has stayed broken, for people; none without `recovery`')),
   }),
+  MissingCommands: having({
+    commands: listOf(
+      having({
+        name: typed('string', 'the command in upper case, with its subcommand'),
+        text: typed('string', 'the failure and its remedy, for users of the pytest fixture'),
+      }),
+    ),
+  }),
   Nothing: { type: 'object' },
   Saved: {
     ...having({ seed: { type: 'integer' }, traceHash: { type: 'string' }, scenario: { type: 'object' } }),

@@ -28,6 +28,7 @@ export interface ControlRoute {
     | 'RoundBegun'
     | 'RoundEnded'
     | 'RoundChecked'
+    | 'MissingCommands'
     | 'Nothing';
   /** Handles the request. `given` holds its parameters, as described by `takes`. */
   handle(live: LiveDeployment, given: never): unknown;
@@ -122,6 +123,14 @@ export const ROUTES: readonly ControlRoute[] = [
     takes: {},
     returns: 'RoundChecked',
     handle: (live) => live.sweep.check(),
+  },
+  {
+    method: 'POST',
+    path: '/missing-commands',
+    summary: 'Take the commands that clients have sent since the previous request, although the servers lack them',
+    takes: {},
+    returns: 'MissingCommands',
+    handle: (live) => ({ commands: live.missingCommands.take() }),
   },
   {
     method: 'GET',

@@ -5,6 +5,7 @@ import type { AcceptedFailure, Trial } from './sweepPlan.ts';
 import { callPath } from '../errors/callPath.ts';
 import { framesOf, withFrames } from '../errors/callSites.ts';
 import { type Redacting, failureText, ownMessageOf } from '../errors/failureText.ts';
+import { MissingCommandError } from '../errors/errorKinds.ts';
 
 /**
  * What `accept` says about a failure:
@@ -12,7 +13,7 @@ import { type Redacting, failureText, ownMessageOf } from '../errors/failureText
  * - `accepted`: an entry matches it.
  * - `refused`: an entry matches it, but the test runner has recorded it.
  * - `otherError`: an entry covers its fault, but not its error.
- * - `unlisted`: no entry covers its fault, or the fault never began.
+ * - `unlisted`: no entry covers its fault, the fault never began, or the failure is a missing command.
  */
 export type AcceptMatch = 'accepted' | 'refused' | 'otherError' | 'unlisted';
 
@@ -88,7 +89,7 @@ export class AcceptedFailures {
   judge(run: TriedRun, failure: Failure | null): AcceptMatch {
     const { call, fault } = run;
     const covering = (this.usesByCall.get(call) ?? []).filter(({ entry }) => covers(entry, fault));
-    if (covering.length === 0 || !run.hasInjected) return 'unlisted';
+    if (covering.length === 0 || !run.hasInjected || failure?.error instanceof MissingCommandError) return 'unlisted';
     const matching = failure === null ? [] : covering.filter(({ entry }) => matchesError(entry, failure, run));
     for (const use of covering) use.state = matching.includes(use) || use.state === 'matched' ? 'matched' : 'tried';
     if (matching.length === 0)

@@ -8,6 +8,7 @@ import builtins
 import contextlib
 import json
 import socket
+import sqlite3
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
@@ -118,7 +119,19 @@ def wrapped(inner, how):
     raise builtins.BaseExceptionGroup("tasks failed", [RuntimeError("another"), caught])
 
 
+def sqlite(sql):
+    with contextlib.closing(sqlite3.connect(":memory:")) as database:
+        database.executescript(f"CREATE TABLE t (id UNIQUE); {sql}")
+
+
+def driver_error(*arguments, **members):
+    throw(type("ProgrammingError", (Exception,), members)(*arguments))
+
+
 ANSWERS = {
+    "duplicate key of SQLite": lambda: sqlite("INSERT INTO t VALUES (1), (1)"),
+    "duplicate table of psycopg": lambda: driver_error(sqlstate="42P07"),
+    "handled missing table": lambda: wrapped(lambda: sqlite("SELECT * FROM absent"), "context"),
     "own": lambda: throw(RuntimeError("taken twice")),
     "own timeout": lambda: throw(TimeoutError("the job never finished")),
     "own error of the client's class": lambda: throw(redis.ConnectionError("taken twice")),
@@ -140,6 +153,15 @@ FAILURES = {
     "KeyError group": lambda: wrapped(lambda: {}["absent"], "group"),
     "IndexError": lambda: [].pop(),
     "NameError": lambda: eval("absent"),
+    "missing module": lambda: __import__("absent"),
+    "missing name from": lambda: wrapped(lambda: exec("from json import absent"), "from"),
+    "missing module of a client": lambda: exec("import absent", {"__name__": "redis"}),
+    "syntax error of SQLite": lambda: sqlite("SELEC 1"),
+    "missing table of SQLite from": lambda: wrapped(lambda: sqlite("SELECT * FROM absent"), "from"),
+    "syntax error of psycopg": lambda: driver_error(sqlstate="42601"),
+    "missing column of psycopg2": lambda: driver_error(pgcode="42703"),
+    "missing table of pg8000": lambda: driver_error({"C": "42P01"}),
+    "syntax error of MySQL": lambda: driver_error(1064, "You have an error in your SQL syntax"),
 }
 ENDINGS = ANSWERS | FAILURES
 

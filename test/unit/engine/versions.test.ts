@@ -1,6 +1,7 @@
 /** Tests the behaviour changes between server versions, before and after each change. */
 import { beforeEach, expect, test } from 'vitest';
 import { bytes } from '../../../engine/index.ts';
+import { commandNames } from '../../../engine/server/catalogue/commandNames.ts';
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
 import { EngineDeployment, PORT, textOf } from '../../support/engineDeployment.ts';
 
@@ -253,4 +254,16 @@ test('redis-8.8 truncates slow log entries to the configured argument count and 
   expect(session.ask('SLOWLOG', 'GET', '1')).toEqual([
     expect.arrayContaining([['MGET', 'a lo... (6 more bytes)', '... (2 more arguments)']]),
   ]);
+});
+
+test.each(VERSION_NAMES.slice(1))('the list of the commands of %s equals the table of its server', (version) => {
+  const session = deployment.session(deployment.server('server', '', undefined, version));
+  const listed = [...commandNames(versionOf(version))].filter((name) => !name.startsWith('sentinel'));
+  expect(new Set(listed)).toEqual(new Set(session.ask('COMMAND', 'LIST') as readonly string[]));
+});
+
+test('the list of the commands of redis-6.2 lacks those that Redis 7.0 has added', () => {
+  const listed = commandNames(versionOf('redis-6.2'));
+  const names = ['getdel', 'client|info', 'lmpop', 'function', 'cluster|shards'];
+  expect(names.filter((name) => listed.has(name))).toEqual(['getdel', 'client|info']);
 });

@@ -5,11 +5,13 @@ from collections.abc import Generator, Iterator, Sequence
 
 import pytest
 
+from . import missing_commands
 from .command import FaultlineError
 from .deployment import Faultline
 from .recall import Call
 from .server import Server
 from .trial import PROPERTY, Trial
+from .verdicts import is_stop
 
 _SESSION = pytest.StashKey[Faultline]()
 # That of the current test.
@@ -25,6 +27,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "faultline(target, *flags): the deployment of the fixture `faultline`")
+    config.addinivalue_line("markers", f"{missing_commands.MARKER}(*names): the commands that the servers may lack")
 
 
 def _deployment(config: pytest.Config, words: Sequence[object], *, reset: bool) -> Faultline:
@@ -86,6 +89,7 @@ def faultline(request: pytest.FixtureRequest) -> Iterator[Faultline]:
     marker = request.node.get_closest_marker("faultline")
     words = _arguments(marker) if marker else request.config.getini("faultline")
     deployment = request.config.stash[_TRIAL].deployment = _for_test(request.config, words, reset=True)
+    missing_commands.take([deployment])  # Those of an earlier test's teardown.
     yield deployment
     for load in deployment.loads:
         load.stop()
@@ -95,12 +99,14 @@ def faultline(request: pytest.FixtureRequest) -> Iterator[Faultline]:
 def pytest_runtest_setup(item: pytest.Item) -> Generator[None]:
     if _TRIAL not in item.config.stash or not item.config.stash[_TRIAL].is_judging:
         item.config.stash[_TRIAL] = Trial(item)
+    if _SESSION in item.config.stash:
+        missing_commands.take([item.config.stash[_SESSION]])  # Those of an earlier test's teardown.
     return (yield)
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
-    """Fails a test that has not had its faults, or whose assertion has failed on the thread of `keep_calling`."""
+    """Fails a test that has sent a missing command, has not had its faults, or has failed in `keep_calling`."""
     __tracebackhide__ = True
     trial, usual = item.config.stash[_TRIAL], item.config.get_verbosity
     deployments = [one for one in (trial.deployment, item.config.stash.get(_SESSION, None)) if one]
@@ -116,9 +122,15 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
             patch.setattr(item.config, "get_verbosity", verbosity)
             yield
     except BaseException as error:
-        trial.end_call(error)
+        missing = None if is_stop(error) else missing_commands.failure_of(item, deployments)
+        trial.end_call(missing or error)
+        if missing is not None:
+            raise missing from error
         raise
     else:
+        if (missing := missing_commands.failure_of(item, deployments)) is not None:
+            trial.end_call(missing)
+            raise missing
         if trial.end_call(None):
             for deployment in deployments:
                 deployment._check_fired()

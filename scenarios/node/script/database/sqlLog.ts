@@ -1,5 +1,6 @@
-/** Keeps the SQL of a run, and selects what its failure shows. */
+/** Keeps the SQL of a run, selects what its failure shows, and finds the statements that are wrong. */
 import type { SqlStatement } from '../../../../sim/model/results/testActions.ts';
+import { SQL_MISTAKES } from '../../errors/errorKinds.ts';
 import type { SentSql } from '../../postgres/clientConnection.ts';
 import { shortSql, withoutValues } from '../../postgres/sqlText.ts';
 
@@ -8,11 +9,38 @@ const LAST_MAX = 200;
 const NEAR_FAULT_MAX = 50;
 const FAULTS_MAX = 4;
 
+const SYNTAX_ERROR = '42601';
+
+export interface SqlMistake {
+  /** Equal for the same error of statements that differ only in their values. */
+  readonly key: string;
+  readonly problem: string;
+  readonly sql: string;
+}
+
 export class SqlLog {
   private readonly entries: { readonly server: string; readonly sql: SentSql }[] = [];
 
   add(server: string, sql: SentSql): void {
     this.entries.push({ server, sql });
+  }
+
+  /**
+   * Returns the statements of clients that have failed because their SQL is wrong. One that names something undefined
+   * is a probe if its machine changes the schema afterwards.
+   */
+  mistakes(redact: (text: string) => string): readonly SqlMistake[] {
+    const [mistakes, migrating] = [[] as SqlMistake[], new Set<string>()];
+    for (const { client, text, end } of this.entries.map(({ sql }) => sql).toReversed()) {
+      if (client === null || text === null) continue;
+      const [tag, code] = end?.result?.split(' ') ?? [];
+      if (tag === 'CREATE' || tag === 'ALTER') migrating.add(client);
+      if (tag !== 'ERROR' || !SQL_MISTAKES.has(code) || (code !== SYNTAX_ERROR && migrating.has(client))) continue;
+      const sql = redact(withoutValues(text));
+      const problem = `'${client}' sent SQL with ${SQL_MISTAKES.get(code)} (${code})`;
+      mistakes.push({ key: `${code} ${sql.replace(/\d+/g, '')}`, problem, sql: shortSql(sql) });
+    }
+    return mistakes.toReversed();
   }
 
   save(endAt: number, faultsAt: readonly number[], redact: (text: string) => string): readonly SqlStatement[] {

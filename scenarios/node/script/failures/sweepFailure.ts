@@ -29,6 +29,7 @@ import { adviceParagraphs } from './adviceText.ts';
 import type { FailureKind } from './failureKind.ts';
 import type { Sweeps } from '../repeat/runSweep.ts';
 import { remarkLines } from '../../sweep/remarks.ts';
+import { MissingCommandError } from '../../errors/errorKinds.ts';
 
 const LABEL_WIDTH = 11;
 /** The number of failures that the error describes. */
@@ -89,8 +90,8 @@ interface Swept {
  * Returns the entries of `accept` for a failure and its failed recovery, or none if they would not be accepted. A broken
  * client that several faults show gets one entry for all.
  */
-const entriesOf = ({ faults, messages, isRecorded, sequel }: FailureKind, { all, kinds }: Swept): readonly string[] =>
-  (isRecorded || sequel === null ? [] : messages).map(({ pattern, isOfClient }) => {
+const entriesOf = ({ faults, messages, isRecorded, sequel, error }: FailureKind, { all, kinds }: Swept): readonly string[] =>
+  (isRecorded || sequel === null || error instanceof MissingCommandError ? [] : messages).map(({ pattern, isOfClient }) => {
     const showing = kinds.filter((kind) => kind.messages.some((one) => one.pattern.source === pattern.source));
     const places = new Set(showing.map((kind) => JSON.stringify(narrowestFault(kind.faults, all))));
     const names = [...new Set(showing.flatMap((kind) => kind.faults.map(({ fault }) => fault)))];

@@ -27,6 +27,7 @@ import type { OutsideState } from '../outside/outsideState.ts';
 import { PackageTimers } from '../outside/packageTimers.ts';
 import type { ProgramLog } from '../programs/programLog.ts';
 import { ScriptPrograms } from '../programs/programs.ts';
+import { Mistakes } from './mistakes.ts';
 import { Script } from './script.ts';
 import { noteVariable, watchSecrets, withoutSecrets } from './scriptSecrets.ts';
 import type { Simulation } from '../body/simulation.ts';
@@ -68,6 +69,8 @@ export interface ScriptSetup {
   readonly outside: OutsideState;
   readonly limitMs: number;
   readonly addOns?: readonly string[] | undefined;
+  /** The commands that the servers may lack without failing the test. */
+  readonly missingCommands?: readonly string[] | undefined;
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
   /** How long the deployment takes to form, if that is known. Otherwise it gets the usual warm-up. */
   readonly formsMs?: number | undefined;
@@ -245,7 +248,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const databases = new ScriptDatabases(loop, tasks);
   const later = rerun?.later ?? laterWorkIn(setup, run.world.kernel.seed);
   const sweep = new EveryFault({ harness, tasks, programs, runner: setup.runner }, { ...rerun, later });
-  const sometimes = new Map<string, boolean>();
+  const [sometimes, mistakes] = [new Map<string, boolean>(), new Mistakes(harness, setup)];
   const replay = (): RunReport => {
     checkTracked(run);
     const report = runScenario(run.recording() as ExpandedScenario, run.world.kernel.seed, setup.servers);
@@ -285,7 +288,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const endedMicros = unrecovered?.atMicros ?? body?.endedMicros ?? run.nowMicros;
   // A run that ends right after a fault gets the long recovery phase, which costs more than the wait.
   if (sweep.round !== null || harness.hasResumed) run.advance(run.world.plan.changedAt + SETTLED_MICROS);
-  const [recording, own] = [run.recording(), harness.failure ?? unrecovered];
+  const wrongSql = sweep.isDry ? null : mistakes.judgeSql(databases.log, rerun);
+  const [recording, own] = [run.recording(), mistakes.missingCommand ?? harness.failure ?? wrongSql ?? unrecovered];
   const isShort = own === null && recording !== null && isTrusted(setup);
   const { isOk, end } = sweep.isDry ? unjudged(run) : isShort ? judged(run, recording) : finished(run);
   return {
