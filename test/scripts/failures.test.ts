@@ -269,7 +269,7 @@ test('after the body, a connection that fails is ignored, also as the cause of a
     const client = await createClient({ url: sim.url }).connect();
     void client.blPop('queue', 0).catch((cause) => Promise.reject(new Error('wrapped', { cause })));
     void client.ping().then(() => client.destroy(), ignore);
-    void new Redis(sim.url).call('NONE');
+    void new Redis(sim.url).call('GET');
   }));
 
 test('a mock of the clock does not outlive the body that it has ended', async () => {

@@ -108,7 +108,7 @@ test.for(VERSION_NAMES)('the probes of client libraries pass on %s', (version) =
   run(
     async (sim) => {
       const valkey = new Valkey(sim.url, { connectionName: 'mine' }).on('error', ignore);
-      await Promise.all([io(sim).get('k'), valkey.get('k'), (await nodeRedis(sim)).get('k')]);
+      for (const client of [io(sim), valkey, await nodeRedis(sim)]) await client.get('k');
     },
     { version },
   ),

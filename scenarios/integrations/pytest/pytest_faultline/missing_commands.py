@@ -12,6 +12,10 @@ from .fault import Json, Misuse
 MARKER = "faultline_missing_commands"
 
 
+class MissingCommand(Misuse):
+    """It is not the failure of a round, so `accept` does not cover it."""
+
+
 def take(deployments: Iterable[Faultline]) -> list[Json]:
     """Returns the missing commands since the previous call. A deployment that has stopped has none."""
     commands: list[Json] = []
@@ -21,8 +25,8 @@ def take(deployments: Iterable[Faultline]) -> list[Json]:
     return commands
 
 
-def failure_of(item: pytest.Item, deployments: Iterable[Faultline]) -> Misuse | None:
-    """A `Misuse` is not the failure of a round, so `accept` does not cover it."""
+def failure_of(item: pytest.Item, deployments: Iterable[Faultline]) -> MissingCommand | None:
+    """Takes the missing commands, and returns the failure for those that the test's markers do not list."""
     expected = {str(name).upper() for marker in item.iter_markers(MARKER) for name in marker.args}
     texts = [command["text"] for command in take(deployments) if command["name"] not in expected]
-    return Misuse("\n\n".join(texts)) if texts else None
+    return MissingCommand("\n\n".join(texts)) if texts else None
