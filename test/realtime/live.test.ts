@@ -248,6 +248,7 @@ describe('the control API', () => {
       '/report': null,
       '/heal': {},
       '/reset': {},
+      '/missing-commands': {},
     };
     expect(Object.keys(api.paths)).toEqual(expect.arrayContaining(Object.keys(bodies)));
     for (const [path, body] of Object.entries(bodies)) {

@@ -67,7 +67,7 @@ const wrapped = (call: () => unknown) => {
   }
 };
 
-const require = createRequire(import.meta.url);
+const requireFile = createRequire(import.meta.url);
 const load = (specifier: string) => import(/* @vite-ignore */ specifier);
 const sqlite = (sql: string) => new DatabaseSync(':memory:').exec(`CREATE TABLE t (id UNIQUE); ${sql}`);
 const coded = (code: string) => Object.assign(new Error('the query failed'), { code });
@@ -77,10 +77,10 @@ const rejectWith = (members: object) => Promise.reject(Object.assign(new Error('
 const MISTAKES: Record<string, () => unknown> = {
   'a missing file of import': () => load('./absent.mjs'),
   'a missing package of import': () => load('absent-package'),
-  'a missing file of require': () => require('./absent.cjs'),
-  'a path that a package does not export': () => require('vitest/absent'),
-  'a missing built-in module': () => require('node:absent'),
-  'a wrapped missing module': () => wrapped(() => require('absent-package')),
+  'a missing file of require': () => requireFile('./absent.cjs'),
+  'a path that a package does not export': () => requireFile('vitest/absent'),
+  'a missing built-in module': () => requireFile('node:absent'),
+  'a wrapped missing module': () => wrapped(() => requireFile('absent-package')),
   "a missing module's message behind a prefix": () =>
     load('./absent.mjs').catch(({ message }) => Promise.reject(new Error(`order: ${message}`))),
   'a syntax error of SQLite': () => sqlite('SELEC 1'),
