@@ -125,7 +125,7 @@ describe('correct code', () => {
         };
         return (await sim.everyFault(work, LOST)).status;
       },
-      /Not judged: later calls that fail after a fault, since the expiry of lock can explain them\./,
+      /Not judged: later calls that work only once the expiring keys are put back \(lock\)/,
     ],
     [
       'a session that has ended',
@@ -134,7 +134,7 @@ describe('correct code', () => {
         const work = async () => (await redis.get('session')) ?? Promise.reject(new Error('logged out'));
         return (await sim.everyFault(work, { kinds: ['delayed'] })).status;
       },
-      /the expiry of session can explain them/,
+      /the expiring keys are put back \(session\)/,
     ],
     [
       'a stock of two',
@@ -145,17 +145,17 @@ describe('correct code', () => {
           LOST,
         );
       },
-      /The recovery is judged by replies and listeners alone, since a later call fails even without a fault \(sold out\)\./,
+      /Not judged: the recovery beyond replies and listeners, since a later call fails even without a fault \(sold out\)/,
     ],
     [
       'a body that closes its client',
       (sim, redis) => sim.everyFault(() => redis.get('k'), LOST).then(() => redis.quit()),
-      /Not checked: the recovery, since a later call fails even without a fault \(Connection is closed\.\)\./,
+      /Not judged: the recovery, since a later call fails even without a fault \(Connection is closed\.\)/,
     ],
     [
       'a function that must not run twice',
       (sim) => ((redis) => sim.everyFault(() => redis.get('k'), { ...LOST, recovery: false }))(mortal(sim)),
-      /Not checked: the recovery, since the option recovery is false\./,
+      /Not judged: the recovery, since the option recovery is false/,
     ],
     [
       'a later call that leaves a rejection unhandled',
@@ -166,7 +166,7 @@ describe('correct code', () => {
           LOST,
         );
       },
-      /Not checked: the recovery, since a later call ends the run \(twice\)\./,
+      /Not judged: the recovery, since a later call ends the run \(twice\)/,
     ],
     [
       'a later call that spins on a lock',
@@ -176,7 +176,7 @@ describe('correct code', () => {
         };
         return sim.everyFault(acquire, { kinds: ['requestLost'] });
       },
-      /Not checked: the recovery, since a later call ends the run \(a client floods the server/,
+      /Not judged: the recovery, since a later call ends the run \(a client floods the server/,
     ],
     [
       'a client of a killed task',
@@ -184,7 +184,7 @@ describe('correct code', () => {
         let own: Redis | undefined;
         return sim.everyFault(() => sim.spawn('a', () => (own ??= io(sim)).get('k')), { kinds: ['killed'] });
       },
-      /Not judged: the recovery after a kill, since the function uses a client of the killed task\./,
+      /Not judged: the recovery after a kill, since the function uses a client of the killed task/,
     ],
     [
       'the subscriber of a killed task',
@@ -200,7 +200,7 @@ describe('correct code', () => {
           kinds: ['killed'],
         });
       },
-      null,
+      /Not judged: the recovery after a kill, since nothing starts the work of 'a' again/,
     ],
     [
       'a circuit breaker of one minute',
@@ -220,7 +220,7 @@ describe('correct code', () => {
         const work = () => redis.sadd('seen', ++calls).then(async () => assert.equal(await redis.scard('seen'), calls));
         return sim.everyFault(work, { kinds: ['requestLost'] });
       },
-      null,
+      /Not judged: later calls that get the usual replies, but fail an assertion \(Expected values/,
     ],
     [
       'two functions that undo each other',
@@ -247,7 +247,7 @@ describe('correct code', () => {
     ],
   ])('%s passes, with a remark if it is not judged', async ([, body, remark]) => {
     await run((sim) => body(sim, io(sim)));
-    if (remark === null) expect(printed()).not.toMatch(/recovery|Not judged/);
+    if (remark === null) expect(printed()).not.toMatch(/recovery|later calls/);
     else expect(printed()).toMatch(remark);
   });
 });
@@ -295,7 +295,7 @@ describe('accepting a failure', () => {
         const get = () => redis.get('k').catch(() => new Promise(ignore));
         await sim.everyFault(get, { ...LOST, recovery, accept: [{ fault: 'replyLost', reason: 'hangs' }] });
       });
-      expect(printed()).toContain('Not checked: the assertions and the recovery after a hang');
+      expect(printed()).toContain('Not judged: the assertions and the recovery after a hang');
     },
   );
 

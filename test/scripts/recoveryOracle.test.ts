@@ -15,7 +15,9 @@ import {
 } from './unrecoveringClients.ts';
 
 const applications = generateApplications(SEED, fewerInCi(6, 1) * DEFECT_COUNT);
-const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, { lengthsMs: [200] });
+/** Reading it makes any rejection an answer. */
+const statusOf = ({ status }: { status: string }) => status;
+const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, { lengthsMs: [200] }).then(statusOf);
 
 test.for(applications)(
   'an application that $defect fails with exactly its faults ($deployment)',
@@ -33,10 +35,14 @@ const surrounded = generateApplications(SEED + 1, fewerInCi(8, 1) * DEFECT_COUNT
 
 /** Tries the faults that expose the defect, and the one whose failure is accepted. */
 const sweepOf = (application: Application) => (sim: Simulation, work: () => unknown) =>
-  sim.everyFault(work, {
-    kinds: [...new Set([...exposingKinds(application), ...acceptedIn(application).map(({ fault }) => fault)])] as never,
-    accept: acceptedIn(application),
-  });
+  sim
+    .everyFault(work, {
+      kinds: [
+        ...new Set([...exposingKinds(application), ...acceptedIn(application).map(({ fault }) => fault)]),
+      ] as never,
+      accept: acceptedIn(application),
+    })
+    .then(statusOf);
 
 test.for(surrounded)('$surroundings do not hide that an application $defect ($deployment)', async (application) => {
   const body = bodyOf(application, false, sweepOf(application));

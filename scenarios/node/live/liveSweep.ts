@@ -74,6 +74,8 @@ export interface RoundResult {
   /** False if the deployment has not done what the fault needs, so that the round shows nothing. */
   readonly applies: boolean;
   readonly whyNot: string | null;
+  /** Whether the outage was left out because no client was connected. */
+  readonly isUnfelt: boolean;
   /** Says that the outage may have missed the code, or is ''. */
   readonly remark: string;
   /** What the sweep and this round leave open. Each continues `Not tried:` or `Not judged:`. */
@@ -189,6 +191,7 @@ export class LiveSweep {
       reaction: reactionSentence(round, first),
       applies: round.whyVoid === null,
       whyNot: round.isUnreplaced ? 'no replica replaced the lost primary' : round.whyVoid,
+      isUnfelt: round.isUnfelt,
       remark: remarkLines(missed).join(' '),
       notTried: textsOf([...remarks, ...missed], 'Not tried'),
       notJudged: textsOf(remarks, 'Not judged'),

@@ -122,6 +122,7 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
       'false if the deployment did not do what the fault needs, or no client could feel it, so that the round shows nothing',
     ),
     whyNot: typed(['string', 'null'], 'why the round does not apply, for people'),
+    isUnfelt: typed('boolean', 'whether the outage was left out because no client was connected'),
     remark: typed('string', 'says what the outage may have missed, for people; otherwise empty'),
     notTried: listOf(typed('string', 'something that the sweep or this round has not tried, for people')),
     notJudged: listOf(typed('string', 'something that the sweep cannot judge, for people')),

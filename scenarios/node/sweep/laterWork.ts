@@ -2,12 +2,10 @@
  * Finds the writes that follow a function, such as those of the worker that gets its job. One run holds the body after
  * the function, and another holds it without the function. The later work is what only the first has.
  */
-import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Passage, patternFor } from '../../../sim/applications/traps/passage.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { RoundClock } from './outageSteps.ts';
-import { type Remark, notTried } from './remarks.ts';
-import { someText } from './sweepText.ts';
 import { kindOfReply, resultsOf } from './wire.ts';
 
 /** The commands that are sent within this time after a function still count as its own. */
@@ -107,13 +105,6 @@ export const laterWorkOf = (called: Survey, idle: Survey): LaterWork => {
     }
   }
   return { ...work, background: new Set(idle.seen.flatMap(({ shape, patterns }) => [shape, ...patterns])) };
-};
-
-/** Names the writes that come too long after the function. */
-export const untriedWrites = (writes: readonly string[]): readonly Remark[] => {
-  const patterns = writes.map((write) => write.split('\n', 1).join());
-  const text = `${someText(patterns)} more than ${AWAITED_MS / MS_PER_SECOND} s after the function (let the function wait for that)`;
-  return patterns.length === 0 ? [] : [notTried(text)];
 };
 
 /** The longest time for which later work is awaited. */

@@ -21,6 +21,8 @@ export interface PlannedOutage {
   readonly primary: string;
   /** The name of the group, if the function uses several. */
   readonly group: string | null;
+  /** The primary again, if several shards of a cluster get this outage. */
+  readonly shard?: string;
   /** The first key that the function has used there. */
   readonly key: Bytes | null;
   /** The length of a restart. */

@@ -3,9 +3,11 @@ import { groupBy } from '../../../sim/base/groupBy.ts';
 import { directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { isShape } from '../../authoring/shapes.ts';
-import type { PlannedOutage } from './outages.ts';
+import type { Outage, PlannedOutage } from './outages.ts';
 import type { Round } from './round.ts';
 import { liveConnections } from './wire.ts';
+import { patternFor } from '../../../sim/applications/traps/passage.ts';
+import { type Bytes, keySlot } from '../../../engine/index.ts';
 
 /** A call that begins during a short restart meets code that waits for its connection. */
 const SHORT_RESTART_MS = 8000;
@@ -25,34 +27,47 @@ export const primaryOf = ({ views, observers }: World, server: string): string =
 export const connectionsTo = (world: World, server: string): number =>
   liveConnections(world).filter((one) => world.groups.of(one.server ?? '') === world.groups.of(server)).length;
 
+/** Returns the first of each group of items. */
+const firstsBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] =>
+  groupBy(items, keyOf).map(([first]) => first);
+
 export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => {
   const uses = own.flatMap(({ command, subjects }) => {
     const view = world.views.find(({ name }) => name === command?.connection.server);
-    const keys = subjects.flatMap((subject) =>
-      /^(?:publish|subscribe|script)$/.test(subject.name) ? [] : subject.keys,
-    );
-    return view === undefined ? [] : [{ view, key: keys[0] ?? null, group: world.groups.of(view.name) }];
+    if (view === undefined) return [];
+    const keyed = subjects.find(({ name, keys }) => !/^(?:publish|subscribe|script)$/.test(name) && keys.length > 0);
+    const [key = null, pattern] = [keyed?.keys[0], keyed && patternFor(keyed)];
+    return { key, pattern, connection: command?.connection, primary: primaryOf(world, view.name) };
   });
-  const groups = groupBy(uses, ({ group }) => group);
+  const groups = groupBy(uses, ({ primary }) => world.groups.of(primary));
   return groups.flatMap((same): readonly PlannedOutage[] => {
-    const { view, key, group } = same.find((use) => use.key !== null) ?? same[0];
-    const primary = primaryOf(world, view.name);
-    const shared = {
-      primary,
-      key,
-      group: groups.length > 1 ? group.name : null,
-      connections: connectionsTo(world, primary),
-    };
-    const failsOver = world.applications.traps.world.replicasOf(primary).length > 0;
-    const isSharded = group.topology.cluster !== undefined && key !== null;
+    const group = world.groups.of(same[0].primary);
+    const isCluster = group.topology.cluster !== undefined;
+    const keyed = same.filter(({ key }) => key !== null);
+    const first = keyed[0] ?? same[0];
+    // In a cluster, each kind of command may come from another client. Keys that differ only in IDs do not.
+    const kinds = isCluster && keyed.length > 0 ? firstsBy(keyed, ({ pattern }) => pattern) : [first];
+    const shards = firstsBy(kinds, ({ primary }) => primary).filter(
+      ({ primary }) => world.applications.traps.world.replicasOf(primary).length > 0,
+    );
+    const slots = firstsBy(
+      firstsBy(isCluster && keyed.length > 0 ? kinds : [], ({ connection }) => connection),
+      ({ key }) => keySlot(key as Bytes),
+    );
+    const at = (places: typeof kinds, fault: Outage, isBefore: boolean): readonly PlannedOutage[] =>
+      places.map(({ primary, key }) => ({
+        ...{ fault, primary, key, isBefore, connections: connectionsTo(world, primary) },
+        group: groups.length > 1 ? group.name : null,
+        ...(places.length > 1 && { shard: primary }),
+      }));
     return [
-      { ...shared, fault: 'restarted', forMs: SHORT_RESTART_MS, isBefore: false },
-      { ...shared, fault: 'restarted', forMs: LONG_RESTART_MS, isBefore: true },
-      { ...shared, fault: 'resetTwice', isBefore: false },
-      ...(failsOver ? [{ ...shared, fault: 'demoted', isBefore: true } as const] : []),
+      ...at([first], 'restarted', false).map((outage) => ({ ...outage, forMs: SHORT_RESTART_MS })),
+      ...at([first], 'restarted', true).map((outage) => ({ ...outage, forMs: LONG_RESTART_MS })),
+      ...at([first], 'resetTwice', false),
+      ...at(shards, 'demoted', true),
       // A cluster's client may connect to a node only at its first command there, so that must still find the old one.
-      ...(failsOver ? [{ ...shared, fault: 'silent', isBefore: group.topology.cluster === undefined } as const] : []),
-      ...(isSharded ? [{ ...shared, fault: 'resharded', isBefore: false } as const] : []),
+      ...at(shards, 'silent', !isCluster),
+      ...at(slots, 'resharded', false),
     ];
   });
 };

@@ -202,7 +202,9 @@ export class RecoveryCheck {
         background: judge.background(),
         assertions: failing
           .filter(isUnjudged)
-          .map(({ attempts }) => (attempts.at(-1)?.call as { reason: unknown }).reason),
+          .flatMap(({ attempts }) =>
+            attempts.slice(-1).map(({ call }) => (call?.kind === 'rejects' ? call.reason : null)),
+          ),
         putBack: keys,
       };
     };
@@ -234,10 +236,12 @@ export class RecoveryCheck {
         calls.map(({ results }) => results),
       );
       if (call === null && wire.length === 0) one.failed = null;
-      else failed[calls.length - 1] = { call, wire };
+      // What the wire shows says more than the assertion that it has made fail.
+      else failed[calls.length - 1] = { call: wire.length > 0 && isOfAssertion(call) ? null : call, wire };
     };
     // One function may undo what another does, so all are called until each has worked once.
-    for (const one of isFailing() ? all : []) {
+    // The background may also include what the learned calls have started.
+    for (const one of isFailing() || all.some(({ calls }) => calls.length <= LEARNED_CALLS) ? all : []) {
       one.calls.push(await this.#call(one.repeated, gapMs + 2 * one.usual.tookMs));
       rejudge(one);
     }

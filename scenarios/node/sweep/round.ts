@@ -41,7 +41,7 @@ const RECONNECT_MS_MAX = 5000;
 /** A client that has backed off during an outage takes longer. */
 const OUTAGE_RECONNECT_MS_MAX = 10_000;
 
-export const UNFELT = 'no client was connected';
+const UNFELT = 'no client was connected';
 
 export const isOutage = (fault: AimedFault | PlannedOutage): fault is PlannedOutage => 'isBefore' in fault;
 
@@ -138,6 +138,11 @@ export class Round {
   /** Why the round shows nothing, or null: the deployment has not done what the fault needs. */
   get whyVoid(): string | null {
     return this.isUnreplaced ? UNREPLACED : this.outageProblem;
+  }
+
+  /** Whether that is because no client would have felt the outage. */
+  get isUnfelt(): boolean {
+    return this.outageProblem === UNFELT;
   }
 
   /** The indexes of the fault's steps in the plan. */

@@ -63,8 +63,8 @@ export const faultSentence = (planned: PlannedFault, length: string = lengthText
 };
 
 /** Names an outage, as in `restarted for 8 s` or `demoted, in the group of cache`. */
-export const outageText = ({ fault, forMs, group }: PlannedOutage): string =>
-  `${fault}${forMs === undefined ? '' : ` for ${lengthText(forMs)}`}${group === null ? '' : `, in the group of ${group}`}`;
+export const outageText = ({ fault, forMs, group, shard }: PlannedOutage): string =>
+  `${fault}${forMs === undefined ? '' : ` for ${lengthText(forMs)}`}${group === null ? '' : `, in the group of ${group}`}${shard === undefined ? '' : `, in the shard of ${shard}`}`;
 
 export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): string => {
   switch (fault) {
@@ -77,7 +77,7 @@ export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): str
     case 'silent':
       return `Before the call, the primary ${primary} stopped replying, and was replaced. Its connections stayed open and silent.`;
     case 'resharded':
-      return `The call began while the slot of its first key was moving from ${primary} to another node.`;
+      return `The call began while the slot of one of its keys was moving from ${primary} to another node.`;
   }
 };
 
@@ -167,6 +167,12 @@ export const untriedTaken = (plans: readonly SweepPlan[]): readonly Remark[] => 
   const taken = plans.flatMap((plan) => plan.taken);
   const text = `${counted(taken.length, 'fault')} at ${someText(taken.map(commandText))}, where the test's own fault begins`;
   return taken.length === 0 ? [] : [notTried(text)];
+};
+
+/** Names the kinds of write that come too long after the function. Each begins with a line that has its pattern. */
+export const untriedWrites = (writes: readonly string[]): readonly Remark[] => {
+  const patterns = someText(writes.map((write) => write.split('\n', 1).join()));
+  return writes.length === 0 ? [] : [notTried(`${patterns} long after the function (let the function wait for that)`)];
 };
 
 export const KILLING_FAULTS: readonly SweepFault[] = COMMAND_FAULT_NAMES.filter(killsSender);

@@ -458,7 +458,8 @@ export class Ledger {
     const word = lower(argv[0] as Bytes);
     const token = argv[2];
     if ((word === 'sadd' || word === 'set') && token !== undefined) return this.history.find(token) ?? null;
-    if (RESTORES.includes(word)) this.moves.restored(view, note, cause, now);
+    // A RESTORE of the plan replaces a value, as SET does. Only that of MIGRATE moves a key.
+    if (RESTORES.includes(word) && note.address !== this.commands.sender) this.moves.restored(view, note, cause, now);
     return null;
   }
 

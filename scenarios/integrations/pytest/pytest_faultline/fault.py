@@ -21,7 +21,6 @@ else:
 Json = dict[str, Any]
 Request = Callable[[str, Json], Json]
 
-UNFELT = "no client was connected"
 _HANG_ADVICE = "Faultline then closed that connection. Give the client a `socket_timeout` below the sweep's `timeout`."
 
 
@@ -115,7 +114,7 @@ class Fault:
             misuse(self._problem)
         if self._is_void:
             # An outage that no client would feel has not begun, so the deployment is healthy.
-            if self._error is None and self._why_void != UNFELT:
+            if self._error is None and not self._is_unfelt:
                 self._error = FaultlineError(self._why_void)
         elif self._error is not None and self._result is not None:
             self._needs_reading = not has_client_error and not self._result["hasErrorReply"]
@@ -156,6 +155,10 @@ class Fault:
     def _why_void(self) -> str | None:
         """Why the fault has turned out not to apply, so that the round shows nothing."""
         return None if self._result is None else self._result["whyNot"]
+
+    @property
+    def _is_unfelt(self) -> bool:
+        return self._result is not None and bool(self._result["isUnfelt"])
 
     @property
     def _is_void(self) -> bool:

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator
 from .accept import Entry
 from .command import FaultlineError
 from .failure import Failure
-from .fault import UNFELT, Fault, Hung, Json, Misuse, Request, Unanswerable, Unrecovered, misuse
+from .fault import Fault, Hung, Json, Misuse, Request, Unanswerable, Unrecovered, misuse
 from .loop_site import Stack, has_code_after_loop, place_in_loop, stack_of
 from .messages import is_match, may_vary, message_of
 from .origins import contexts, packages_of, reachable
@@ -148,7 +148,7 @@ class Sweep:
         kind, why = fault._planned["kind"], fault._why_void
         if why is not None:
             self._verdicts.setdefault(fault._begin["number"], "void")
-            self._remarks.add_void(kind, why + (_UNFELT_HINT if why == UNFELT else ""))
+            self._remarks.add_void(kind, why + (_UNFELT_HINT if fault._is_unfelt else ""))
             return []
         if fault._has_new_pool:
             self._remarks.add_new_connection(kind)

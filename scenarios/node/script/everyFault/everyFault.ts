@@ -106,7 +106,7 @@ export const missedError = (): Error =>
   );
 
 /** Whether a task on the machine was killed, and neither the machine nor the task's code has had a task since. */
-const isCutShort = (tasks: readonly ScriptTask[], machine: string): boolean => {
+const isTaskLost = (tasks: readonly ScriptTask[], machine: string): boolean => {
   const index = tasks.findLastIndex((task) => task.machine === machine);
   return tasks[index]?.isKilled === true && tasks.slice(index + 1).every(({ code }) => code !== tasks[index]?.code);
 };
@@ -147,6 +147,8 @@ export class EveryFault {
   isCalled = false;
   /** Whether it has resolved in a sweep of all kinds, and its clients are known to have hidden the fault from it. */
   isUndisturbed = false;
+  /** Whether the run has ended in a hang, a flood or an unhandled error, so that nothing more could be judged. */
+  isCutShort = false;
   /** Why the run was given up, if the deployment has not done what its fault needs. */
   whyVoid: string | null = null;
   readonly afterBody: AfterBody;
@@ -248,7 +250,8 @@ export class EveryFault {
     if (round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null) return;
     const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
     const isStuck = this.floods.hasEnded || (this.isRunning && error instanceof ScenarioError);
-    if (hasCrashed || isStuck || loop.run.checkLimits() !== null) {
+    this.isCutShort = hasCrashed || isStuck || loop.run.checkLimits() !== null;
+    if (this.isCutShort) {
       afterBody.remarks.push(
         notJudged('the assertions and the recovery after a hang, a flood or an unhandled error that is accepted'),
       );
@@ -382,9 +385,11 @@ export class EveryFault {
     const held = index === skip.from ? skip.hold : undefined;
     if (!this.isDry) {
       this.isDry = true;
-      this.floods.watch(null, 'a client');
       runner.defer();
     }
+    // The function itself may send many commands at once.
+    const watchFloods = (): void => void (index === skip.from && this.floods.watch(null, 'a client'));
+    if (held !== 'called') watchFloods();
     const round = runOutsideScript(() => new Round(loop.run, null));
     if (held === undefined) {
       await round.finish(clock);
@@ -393,6 +398,7 @@ export class EveryFault {
     round.stop();
     const [result] = await Promise.allSettled([held === 'called' ? (async () => work())() : undefined]);
     await clock.sleep(held === 'called' ? TRAILING_MS : Math.max(0, held - loop.run.nowMicros) / MICROS_PER_MS);
+    if (held === 'called') watchFloods();
     harness.extendLimit(HOLD_MS);
     const { survey, done } = hold(loop.run.world, this.afterBody.steps.clock);
     this.survey = survey;
@@ -427,7 +433,7 @@ export class EveryFault {
     { failures, usual }: { readonly failures: ReadonlySet<string>; readonly usual: ReadonlySet<string> | null },
   ): PromiseSettledResult<Value> {
     const killed = own && killedMachineOf(own.fault);
-    const isKilled = killed !== null && isCutShort(tasks, killed);
+    const isKilled = killed !== null && isTaskLost(tasks, killed);
     if (settled.status === 'fulfilled') {
       const reason = isKilled ? new Error(`the task on '${killed}' was killed`) : null;
       const outcome = reason === null ? settled : ({ status: 'rejected', reason } as const);

@@ -90,18 +90,23 @@ interface Swept {
  * Returns the entries of `accept` for a failure and its failed recovery, or none if they would not be accepted. A broken
  * client that several faults show gets one entry for all.
  */
-const entriesOf = ({ faults, messages, isRecorded, sequel, error }: FailureKind, { all, kinds }: Swept): readonly string[] =>
-  (isRecorded || sequel === null || error instanceof MissingCommandError ? [] : messages).map(({ pattern, isOfClient }) => {
-    const showing = kinds.filter((kind) => kind.messages.some((one) => one.pattern.source === pattern.source));
-    const places = new Set(showing.map((kind) => JSON.stringify(narrowestFault(kind.faults, all))));
-    const names = [...new Set(showing.flatMap((kind) => kind.faults.map(({ fault }) => fault)))];
-    const common = names.length === 1 ? { fault: names[0] as Trial['fault'] } : {};
-    return entryText({
-      ...(isOfClient && places.size > 1 ? common : narrowestFault(faults, all)),
-      error: pattern,
-      reason: 'TODO',
-    });
-  });
+const entriesOf = (
+  { faults, messages, isRecorded, sequel, error }: FailureKind,
+  { all, kinds }: Swept,
+): readonly string[] =>
+  (isRecorded || sequel === null || error instanceof MissingCommandError ? [] : messages).map(
+    ({ pattern, isOfClient }) => {
+      const showing = kinds.filter((kind) => kind.messages.some((one) => one.pattern.source === pattern.source));
+      const places = new Set(showing.map((kind) => JSON.stringify(narrowestFault(kind.faults, all))));
+      const names = [...new Set(showing.flatMap((kind) => kind.faults.map(({ fault }) => fault)))];
+      const common = names.length === 1 ? { fault: names[0] as Trial['fault'] } : {};
+      return entryText({
+        ...(isOfClient && places.size > 1 ? common : narrowestFault(faults, all)),
+        error: pattern,
+        reason: 'TODO',
+      });
+    },
+  );
 
 const acceptLines = (kind: FailureKind, swept: Swept): readonly string[] => {
   const { acceptance, isRecorded } = kind;

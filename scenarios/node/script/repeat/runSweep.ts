@@ -11,6 +11,7 @@ import {
   untriedKinds,
   untriedRepeats,
   untriedTaken,
+  untriedWrites,
 } from '../../sweep/sweepText.ts';
 import { shortened, summaryOf } from '../../errors/failureText.ts';
 import { type ScriptResult, type ScriptSetup, invariantFailure, runScript } from '../run/runScript.ts';
@@ -22,7 +23,6 @@ import type { SweepTarget } from '../everyFault/everyFault.ts';
 import { printLine, progressPrinter } from './sweepOutput.ts';
 import { firstRun } from './firstRun.ts';
 import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
-import { untriedWrites } from '../../sweep/laterWork.ts';
 import { sourceLineOf } from '../body/commandOrigins.ts';
 import type { RecoveryFailure } from '../everyFault/afterBody.ts';
 
@@ -145,7 +145,13 @@ export class Sweeps {
       if (result.failure === null || acceptance === 'accepted') {
         this.note(afterBody.remarks);
         if (result.failure === null) this.countRejection(result);
-        if (first !== null && first.isInvariant !== true && first.isRecovery !== true && !result.hasBodyEnded)
+        if (
+          first !== null &&
+          first.isInvariant !== true &&
+          first.isRecovery !== true &&
+          !result.hasBodyEnded &&
+          !result.sweep.isCutShort
+        )
           this.endings.add(sourceLineOf(first.error) ?? 'in the body');
         ended(result, index + 1);
         continue;

@@ -229,6 +229,14 @@ const checkTracked = (run: InteractiveRun): void => {
     throw new ScenarioError(`the run has outgrown what can be checked: ${LIMIT_TEXTS[exceededLimit]}`);
 };
 
+/** Returns the report that the run would have if it ended now. */
+const replayOf = (run: InteractiveRun, { servers }: ScriptSetup): RunReport => {
+  checkTracked(run);
+  const report = runScenario(run.recording() as ExpandedScenario, run.world.kernel.seed, servers);
+  // A failing matcher need not explain how to reproduce the run, because the test's error already does.
+  return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
+};
+
 const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): Promise<EndedScript> => {
   const { redactor } = run.world.applications.secrets;
   const harness = new Harness(run, {
@@ -249,12 +257,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const later = rerun?.later ?? laterWorkIn(setup, run.world.kernel.seed);
   const sweep = new EveryFault({ harness, tasks, programs, runner: setup.runner }, { ...rerun, later });
   const [sometimes, mistakes] = [new Map<string, boolean>(), new Mistakes(harness, setup)];
-  const replay = (): RunReport => {
-    checkTracked(run);
-    const report = runScenario(run.recording() as ExpandedScenario, run.world.kernel.seed, setup.servers);
-    // A failing matcher need not explain how to reproduce the run, because the test's error already does.
-    return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
-  };
+  const replay = (): RunReport => replayOf(run, setup);
   const steps = new TestSteps(() => run.nowMicros, redactor);
   const sim = new Script({ harness, tasks, programs, databases, chaos, sweep, steps, sometimes, replay });
   let hasBodyEnded = false;
