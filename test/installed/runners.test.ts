@@ -266,7 +266,7 @@ describe('where the verdict cannot be seen', () => {
   });
 
   test('tap passes a right test, since the dry runs are left out', () => {
-    expect(onTap('set')).toEqual({ status: 0, output: expect.stringMatching(/Not checked: whether state inside/) });
+    expect(onTap('set')).toEqual({ status: 0, output: expect.stringMatching(/Not judged: .*whether state inside/) });
   });
 
   test('Mocha and a plain script have dry runs', () => {

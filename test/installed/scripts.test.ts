@@ -39,7 +39,7 @@ test.each(['--permission --allow-fs-read=*', '--pending-deprecation --throw-depr
     run(async (sim) => console.log(await new (require('ioredis'))(sim.url).ping()))
       .then(() => run(() => new Promise((end) => lookup('n1', (_, address) => end(console.log(address))))));`;
     const { status, output } = runNode(PROJECT, [...flags.split(' '), '--input-type=commonjs', '-e', program]);
-    expect(output.includes('Not checked: state outside the body')).toBe(flags.includes('permission'));
+    expect(output.includes('Not judged: state outside the body')).toBe(flags.includes('permission'));
     // The permission model hides the binding through which a function from before Faultline would be simulated.
     expect(output).toMatch(flags.includes('permission') ? /^PONG\ndns.lookup: .*real DNS/ : /^PONG\n10.0.0.1\n$/);
     expect(status).toBe(0);
