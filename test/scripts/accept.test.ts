@@ -32,7 +32,9 @@ describe('an entry', () => {
     await run(counting([TWICE]), { seeds: 2 });
     expect(printed().split('\n')).toEqual([
       'sim.everyFault: passed 1 fault at 1 command; accepted 1 failure (ioredis resends).',
+      expect.stringMatching(/^ {2}Not judged: any assertions after an accepted failure/),
       'sim.everyFault: passed 2 faults in 2 seeds, 1 fault at 1 command in the last; accepted 2 failures (ioredis resends).',
+      expect.stringMatching(/^ {2}Not judged: any assertions after an accepted failure/),
       '',
     ]);
   });
@@ -72,7 +74,7 @@ describe('an entry', () => {
     expect((await failureOf(always)).message).toMatch(/^always/);
     let calls = 0;
     const once: Body = (sim) =>
-      sim.everyFault(() => io(sim).get(calls++ === 0 ? 'a' : 'b'), { accept, kinds: ['replyLost'] });
+      sim.everyFault(() => io(sim).get(calls++ < 2 ? 'a' : 'b'), { accept, kinds: ['replyLost'] });
     const { message } = await failureOf(once, { shared: ['calls'] });
     expect(message).toMatch(/a rerun did not send the command.*The fault never began/s);
     expect(message).not.toContain('To accept:');

@@ -120,6 +120,7 @@ test.each(SEEDS)('each command is listed with its own reply, or with none if it 
   const words = [...'ghijklmnopqrstuvwxyz'].map((letter) => `say-${letter}`);
   const { rows, received } = await pipelined(
     words.flatMap((word) => [...(random.below(3) > 0 ? random.pick(SWITCHES).split('; ') : []), `ECHO ${word}`]),
+    { missingCommands: ['NOCOMMAND'] },
   );
   expect(rows.filter(({ text }) => text.startsWith('ECHO'))).toEqual(
     words.map((word) => ({

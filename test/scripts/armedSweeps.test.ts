@@ -31,7 +31,7 @@ test.for([false, true])('only the compensation fails (it rethrows: %s)', async (
     assert.equal(Number(await redis.get('stock')) + (await redis.exists('order')), 5);
   });
   expect(pairsOf(error)).toEqual(['requestLost INCR stock']);
-  expect(error.message).toContain("Left out: 1 fault at SET order, where the test's own fault begins.");
+  expect(error.message).toContain("Not tried: 1 fault at SET order, where the test's own fault begins.");
 });
 
 const FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'paused', 'killed', 'killedBefore'];
@@ -72,7 +72,7 @@ test('a sweep whose only fault is taken fails', async () => {
     await sim.atCommand('GET k', 'delayed', { forMs: 10 });
     await sim.everyFault(() => io(sim).get('k'), { kinds: ['requestLost'] });
   });
-  expect(message).toMatch(/^sim\.everyFault: no fault was tried\. Left out: 1 fault at GET k/);
+  expect(message).toMatch(/^sim\.everyFault: no fault was tried\. Not tried: 1 fault at GET k/);
 });
 
 test('the recording of a run whose armed fault was withdrawn replays exactly', async () => {

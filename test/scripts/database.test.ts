@@ -183,18 +183,18 @@ describe('one session', () => {
     [['BEGIN', 'get', 'COMMIT', 'del'], ''],
     [
       ['BEGIN', 'incr', 'COMMIT'],
-      "simulate: Not tried: a reader between INCR k of 'test' and the COMMIT that follows it.",
+      "simulate: Not tried: a reader between INCR k of 'test' and the COMMIT that follows it",
     ],
     [
       ['incr', 'BEGIN', 'del', 'COMMIT'],
-      "simulate: Not tried: a reader between DEL k of 'test' and the COMMIT that follows it.",
+      "simulate: Not tried: a reader between DEL k of 'test' and the COMMIT that follows it",
     ],
   ] as const)('a pass after %j names a write to Redis only if it precedes the commit', async ([steps, remark]) => {
     await check(async (db, sim) => {
       const client = await clientOf(db.url);
       for (const step of steps) await (/[A-Z]/.test(step) ? client.query(step) : sim.node('primary').call(step, 'k'));
     });
-    expect(printed().split(' On real', 1)).toEqual([remark]);
+    expect(printed().split(' (on real', 1)).toEqual([remark]);
   });
 
   test('the line of a sweep counts them too', async () => {
@@ -202,7 +202,7 @@ describe('one session', () => {
       await race(db, sim);
       await sim.everyFault(() => sim.node('primary').call('GET', 'k'), { kinds: ['delayed'], lengthsMs: [5] });
     });
-    expect(printed()).toMatch(/^sim.everyFault: passed 1 fault.* Not tried: 2 races in SQL.*\n$/);
+    expect(printed()).toMatch(/^sim.everyFault: passed 1 fault.*\n {2}Not tried: 2 races in SQL/);
   });
 
   test('a query of the pool inside a transaction fails with both statements', async () => {

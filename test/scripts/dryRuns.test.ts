@@ -20,7 +20,7 @@ import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
 
 const LOST = { kinds: ['replyLost'] } as const;
 const SHORT = { limitMs: 20_000 };
-const IDLE = 'The assertions after the call hold even when the function does nothing.';
+const IDLE = 'what the function does, since the assertions after the call hold even when it does nothing.';
 const io = (sim: Simulation) => new Redis(sim.url).on('error', ignore);
 
 const printed = capturePrinted();
@@ -184,7 +184,7 @@ describe.for(ALERTS)(
           /1\. requestLost at SET invoice/,
         );
         await run(bodyOf(makeStore, ['order', 'invoice']), SHORT);
-        expect(printed()).not.toContain('Not checked: whether state');
+        expect(printed()).not.toContain('whether state');
       });
 
     test('outside the body, the test is refused', async () => {
@@ -206,7 +206,9 @@ test('a pass says so if the assertions for a rejection end a dry run', async () 
     const { status } = await sim.everyFault(write, LOST);
     if (status === 'rejected' && !hasAlerted) throw new Error('no alert');
   });
-  expect(printed()).toMatch(/Not checked: whether state inside a package hides a failure, since the body does not get/);
+  expect(printed()).toMatch(
+    /Not judged: .*whether state inside a package hides a failure, since the body does not get/,
+  );
 });
 
 test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown>) => unknown]>([
@@ -233,12 +235,12 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
   ['a soft assertion', '', async (sim) => expect.soft(await io(sim).get('k')).toBe('v')],
   [
     'a snapshot',
-    'Not checked: whether state inside a package hides a failure, since the body uses a snapshot.',
+    'whether state inside a package hides a failure, since the body uses a snapshot.',
     async (sim) => expect(await io(sim).get('k')).toMatchInlineSnapshot(`"v"`),
   ],
   [
     'a loop that polls without a pause',
-    'Not checked: whether state inside a package hides a failure, since the body floods the server without the function.',
+    'whether state inside a package hides a failure, since the body floods the server without the function.',
     async (sim) => {
       const redis = io(sim);
       while ((await redis.get('k')) === null);
@@ -246,7 +248,7 @@ test.for<[string, string, (sim: Simulation, result: PromiseSettledResult<unknown
   ],
 ])('the line of a pass says what a body with %s has shown', async ([, remark, check]) => {
   await run(async (sim) => check(sim, await sim.everyFault(() => io(sim).set('k', 'v'), LOST)));
-  expect(printed()).toBe(`${`sim.everyFault: passed 1 fault at 1 command. ${remark}`.trim()}\n`);
+  expect(printed()).toBe(`sim.everyFault: passed 1 fault at 1 command.\n${remark && `  Not judged: ${remark}\n`}`);
 });
 
 test('a hook that a dry run has added cannot fail the test', ({ onTestFinished }) =>
@@ -280,5 +282,5 @@ test('only the first seed has dry runs, and a repeated fault has none', async ()
   await run(body, { seeds: 2 });
   vi.stubEnv('FAULTLINE_FAULT', '1');
   await run(body, { seeds: [3] });
-  expect(seeds).toEqual([1, 1, 1, 1, 2, 2, 3, 3]);
+  expect(seeds).toEqual([1, 1, 1, 1, 1, 2, 2, 2, 3, 3, 3]);
 });

@@ -51,7 +51,11 @@ describe('the faults of a sweep', () => {
       ...[...network, 'primaryLost'].map((name) => `${name} SET b`),
     ]);
     expect(printed()).toBe(
-      'sim.everyFault: passed 7 faults at 2 commands. Not tried: paused (needs a task of sim.spawn), killed and killedBefore (need a task that the function spawns). Collected over all runs: tried (test/scripts/everyFault.test.ts). The assertions after the call hold even when the function does nothing.\n',
+      [
+        'sim.everyFault: passed 7 faults at 2 commands.',
+        '  Not tried: paused (needs a task of sim.spawn); killed and killedBefore (need a task that the function spawns).',
+        '  Not judged: what the function does, since the assertions after the call hold even when it does nothing; what all runs have collected in tried (test/scripts/everyFault.test.ts).\n',
+      ].join('\n'),
     );
   });
 
@@ -96,7 +100,7 @@ describe('the faults of a sweep', () => {
       (await faultsOf(body(options))).map((text) => text.at(-1)).join('');
     // The fourth has another kind of reply, and each script is a command of its own.
     expect(await keysOf({})).toBe('1247kkkk');
-    expect(printed()).toContain('Left out: 3 repeats of GET k:*; { repeats: Infinity } tries all.');
+    expect(printed()).toContain('Not tried: 3 repeats of GET k:* ({ repeats: Infinity } tries all).');
     expect([await keysOf({ repeats: Infinity }), await keysOf({ repeats: 1 })]).toEqual(['1234567kkkk', '14kkkk']);
   });
 
@@ -158,7 +162,7 @@ describe('the faults of a sweep', () => {
     const options = { ...SENTINEL, settings: { 'replica-priority': 0 } };
     await run(body({ kinds: ['replyLost', 'primaryLost'] }), options);
     expect(printed()).toMatch(
-      /passed 2 faults at 2 commands\. Left out: primaryLost at 1 command, since the deployment did not/,
+      /passed 2 faults at 2 commands\.\n {2}Not tried: primaryLost at 1 command, since the deployment did not/,
     );
     await expect(run(body({ kinds: ['primaryLost'] }), options)).rejects.toThrow('no fault was tried');
   });
@@ -182,7 +186,7 @@ describe('the end of the call', () => {
           const start = Date.now();
           let isCalled = false;
           await sim.everyFault(() => ((isCalled = true), redis.set('k', 1)), { ...LOST, recovery: false });
-          if (!isCalled) return;
+          if (!isCalled || Date.now() - start >= 60_000) return;
           waits.push(Math.round((Date.now() - start) / 1000));
           expect(redis.status).toBe(retryMs === null && waits.length === 4 ? 'end' : 'ready');
         },
@@ -212,8 +216,8 @@ describe('the end of the call', () => {
       const result = await sim.everyFault(() => redis.incr('n'), LOST);
       results.push(result.status === 'fulfilled' ? `${result.value}` : result.reason.code);
     });
-    // The first two are dry runs.
-    expect(results).toEqual(['undefined', undefined, '1', 'ECONNRESET']);
+    // The first two are dry runs, and the third holds the body.
+    expect(results).toEqual(['undefined', undefined, '1', '1', 'ECONNRESET']);
     expect(printed()).toContain('the function rejected with 1 of them (read ECONNRESET)');
   });
 });
@@ -246,12 +250,12 @@ describe('what fails a sweep', () => {
     [
       'a rerun that sends another command',
       /a rerun did not send the command.*The fault never began/s,
-      (sim) => sim.everyFault(() => io(sim).get(runs++ === 0 ? 'a' : 'b'), LOST),
+      (sim) => sim.everyFault(() => io(sim).get(runs++ < 2 ? 'a' : 'b'), LOST),
     ],
     [
       'a rerun that skips the call',
       /a rerun did not send the command/,
-      (sim) => runs++ < 2 && sim.everyFault(() => io(sim).get('k'), LOST),
+      (sim) => runs++ < 3 && sim.everyFault(() => io(sim).get('k'), LOST),
     ],
     [
       'a call that only the dry run makes',
@@ -346,7 +350,7 @@ describe('what fails a sweep', () => {
       'state that outlives the body',
       /State outlives the body/,
       (sim) =>
-        sim.everyFault(() => io(sim).get(`${Math.min(0, runs++)}`), LOST).then(() => expect(runs).toBeLessThan(2)),
+        sim.everyFault(() => io(sim).get(`${Math.min(0, runs++)}`), LOST).then(() => expect(runs).toBeLessThan(3)),
     ],
   ])('%s', async ([, expected, body]) => {
     expect((await failureOf(body, { limitMs: 20_000, shared: ['runs'] })).message).toMatch(expected);

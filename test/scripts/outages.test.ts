@@ -55,7 +55,7 @@ describe('the state after an outage', () => {
       };
       await run(body, { deployment, seeds: fewerInCi(8, 1) });
       expect(printed()).toContain(`(${{ standalone: 3, managed: 5, sentinel: 5, cluster: 6 }[deployment]} outages)`);
-      expect(printed()).not.toContain('Left out');
+      expect(printed()).not.toMatch(/Not tried: .*since/);
     },
   );
 
@@ -91,7 +91,7 @@ describe('the state after an outage', () => {
       },
       { deployment: 'cluster' },
     );
-    expect(seen).toEqual(['6 6 1', '6 7 ASK']);
+    expect(seen).toEqual(['6 6 1', '6 6 1', '6 7 ASK']);
   });
 
   test('each connection is reset once more during its handshake, and no third time', async () => {
@@ -105,6 +105,7 @@ describe('the state after an outage', () => {
       await sim.everyFault(work, { kinds: ['resetTwice'], recovery: false });
     });
     expect(counts).toEqual([
+      [0, 0],
       [0, 0],
       [2, 2],
     ]);
@@ -194,7 +195,7 @@ describe('which outages are tried', () => {
       'a refused command',
       { settings: { 'rename-command': 'CONFIG ""' } },
       ignore,
-      /Left out: restarted for 8 s, since CONFIG SET failed on n1/,
+      /Not tried: .*restarted for 8 s, since CONFIG SET failed on n1/,
     ],
     [
       'a data directory that each restart empties',
@@ -204,23 +205,24 @@ describe('which outages are tried', () => {
         } as never,
       },
       ignore,
-      /Left out: restarted for 8 s, since n1 cannot keep its data/,
+      /Not tried: .*restarted for 8 s, since n1 cannot keep its data/,
     ],
     [
       'a fault of the test',
       { deployment: 'replication' },
       (sim) => sim.kill('n2'),
-      /no fault was tried\. Left out: restarted for 8 s, since the deployment was not healthy before the call/,
+      /no fault was tried\. Not tried: restarted for 8 s, since the deployment was not healthy before the call/,
     ],
     [
       'a deployment that does not fail over',
       { deployment: shapeTopology('sentinel', { sentinels: 1, quorum: 2 }) },
       ignore,
-      /Left out: silent, since the deployment did not fail over within 180 s/,
+      /Not tried: .*silent, since the deployment did not fail over within 180 s/,
     ],
   ])('an outage is left out, with the reason, for %s', async ([, options, prepare, remark]) => {
     const message = await run(async (sim) => {
       await prepare(sim);
+      await sim.node('primary').call('PING');
       await sim.everyFault(() => sim.node('primary').call('GET', 'k'), {
         kinds: ['restarted', 'resetTwice', 'silent'],
         recovery: false,

@@ -189,17 +189,17 @@ describe.for(cases)('%s, in %s of %s', ([storeName, , , [initial, write, read], 
     const shared = /shared: \[(.*)\]/.exec(message)?.[1]?.replaceAll("'", '').split(', ') ?? [];
     const [again, own] = await bodyWith(leak);
     await run(again, { ...SEEDS, shared: shared.map((one) => (one === name ? own : one)) });
-    expect(printed()).toContain('Shared by all runs, and not checked');
+    expect(printed()).toContain('Not judged: what all runs share in');
 
     const [inside] = await bodyWith(`{ let store = ${initial}; ${leak.replace('sim.seed === 1', 'sim.seed')} }`);
     await run(inside, SEEDS);
     // Reading a generator changes it.
     if (storeName !== 'a generator') await run((await bodyWith(`if (${read}) throw new Error('a mail');`))[0], SEEDS);
-    expect(printed()).not.toContain('Collected');
+    expect(printed()).not.toContain('collected');
 
     if (!(storeName in COLLECTORS)) return;
     const [collecting, collector] = await bodyWith(`${write};`);
     await run(collecting, SEEDS);
-    expect(printed()).toContain(`simulate: Collected over all runs: ${collector}`);
+    expect(printed()).toContain(`simulate: Not judged: what all runs have collected in ${collector}`);
   });
 });

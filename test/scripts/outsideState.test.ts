@@ -88,7 +88,7 @@ test("loggers, the runner's mocks, and a WeakMap's entries for objects of the ru
     vi.spyOn(mailer, 'send');
     expect(notes.set({}, send(mailer.send())).has(mailer)).toBe(false);
   }, SEEDS);
-  expect(printed()).toMatch(/^simulate: Collected over all runs: lines \(\S+\)\.\n$/);
+  expect(printed()).toMatch(/^simulate: Not judged: what all runs have collected in lines \(\S+\)\.\n$/);
 });
 
 test("a mock's calls may be read in any way", async () => {
@@ -115,7 +115,7 @@ test("the state behind a mock's implementation may not", async () => {
 test("a pass says that it could not follow an arrow function's this", async function (this: unknown) {
   await run(() => String(this));
   expect(printed()).toMatch(
-    /^simulate: Not checked: the state that an arrow function reaches through 'this' in \S+outsideState/,
+    /^simulate: Not judged: the state that an arrow function reaches through 'this' in \S+outsideState/,
   );
 });
 

@@ -295,7 +295,7 @@ describe('accepting a failure', () => {
         const get = () => redis.get('k').catch(() => new Promise(ignore));
         await sim.everyFault(get, { ...LOST, recovery, accept: [{ fault: 'replyLost', reason: 'hangs' }] });
       });
-      expect(printed()).toContain('Not judged: the assertions and the recovery after a hang');
+      expect(printed()).toMatch(/Not judged: .*the assertions and the recovery after a hang/);
     },
   );
 
@@ -320,7 +320,7 @@ describe('the handling of errors', () => {
         await sim.everyFault(() => redis.set('k', 'v').catch(() => void caught++), { recovery: false });
       });
       expect(caught === 0).toBe(Object.keys(options).length === 0);
-      expect(printed().includes('Not tried: the handling of errors')).toBe(caught === 0);
+      expect(/Not tried: .*the handling of errors/.test(printed())).toBe(caught === 0);
     },
   );
 });

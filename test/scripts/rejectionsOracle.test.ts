@@ -191,8 +191,8 @@ describe.for(['killed', 'killedBefore'] as const)('a task that gets %s', (kind) 
   test('makes the function rejected, although spawn resolves to undefined', async () => {
     const values: unknown[] = [];
     const statuses = await statusesOf(async (sim, task) => values.push(await sim.spawn('a', task)));
-    // The recovery check calls the function twice without a fault, and once after it.
-    expect([statuses, values]).toEqual([["the task on 'a' was killed"], ['OK', 'OK', 'OK', undefined, 'OK']]);
+    // One run holds the body. The recovery check calls the function twice without a fault, and once after it.
+    expect([statuses, values]).toEqual([["the task on 'a' was killed"], ['OK', 'OK', 'OK', 'OK', undefined, 'OK']]);
   });
 
   test.for(['a', 'b'])('leaves it fulfilled if it is spawned again on %s', async (machine) =>

@@ -165,7 +165,9 @@ test('a shard whose runs all do not count passes, and says why', async () => {
     await sim.everyFault(() => redis.get('k'), { kinds: ['requestLost', 'restarted'] });
   };
   expect((await sweep('2/3', body, { deployment: 'replication' })).error).toBe(null);
-  expect(printed()).toMatch(/passed no fault\. Shard 2\/3 has 1 of 3 faults\..* Left out: restarted for 8 s, since/);
+  expect(printed()).toMatch(
+    /passed no fault\. Shard 2\/3 has 1 of 3 faults\.\n {2}Not tried: restarted for 8 s, since/,
+  );
 });
 
 test('stale entries of accept and sometimes fail only a run that leaves no fault to other shards', async () => {

@@ -266,10 +266,10 @@ const clusterState = async (sim: Simulation) => {
 };
 
 test.for(VERSION_NAMES)('a formed cluster of %s begins in the state of one that was created', async (version) => {
-  const states: unknown[] = [];
+  const [states, options] = [[] as unknown[], { version, missingCommands: ['CLUSTER MYSHARDID'] }];
   const body = async (sim: Simulation) => void states.push(await clusterState(sim));
-  await run(body, { deployment: shapeTopology('cluster'), version });
-  await run(body, { deployment: 'cluster', version, seeds: fewerInCi(50, 4) });
+  await run(body, { deployment: shapeTopology('cluster'), ...options });
+  await run(body, { deployment: 'cluster', ...options, seeds: fewerInCi(50, 4) });
   const [created, ...formed] = states;
   expect(JSON.stringify(created)).toMatch(/n1 [\d.:@]+,? myself,master - 1 connected 0-5460.*master_link_status:up/);
   for (const state of formed) expect(state).toEqual(created);

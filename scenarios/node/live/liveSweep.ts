@@ -180,7 +180,7 @@ export class LiveSweep {
     ];
     const missed = [
       ...(usesOtherSlots(round) ? [OTHER_SLOTS] : []),
-      ...(round.outage !== null && round.isDueAgain && round.whyVoid === null
+      ...(round.outage !== null && round.isTooEarly && round.whyVoid === null
         ? [`${round.outage.fault} for a connection that the block opens (use each client before the block)`]
         : []),
     ].map(notTried);

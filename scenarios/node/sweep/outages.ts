@@ -8,6 +8,7 @@ import type { GroupView } from '../../../sim/verify/views/groupViews.ts';
 import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
 import { extendExpiries, freezeExpiries } from './expiries.ts';
 import { type CodeLine, OutageError, type OutageSteps, commandStep, sleepLine, waitLine } from './outageSteps.ts';
+import { primaryOf } from './planOutages.ts';
 
 /** A fault of a whole group of servers, which `sim.everyFault` tries once or twice. */
 export type Outage = 'restarted' | 'resetTwice' | 'demoted' | 'silent' | 'resharded';
@@ -137,7 +138,8 @@ const replace = async (
   steps.inject({ do: 'repair' }, [name], 'chores');
   if ((topology.cluster ?? topology.managed) !== undefined) return;
   await steps.until(() => former.role !== null, sleepLine(100), `${name} did not start again within a minute`);
-  if (former.role === 'primary')
+  // Its configuration may name a primary of earlier times.
+  if (primaryOf(steps.world, name) !== promoted.name)
     await steps.perform({ do: 'follow', with: { primary: promoted.name } }, [name], 'chores');
 };
 

@@ -83,9 +83,9 @@ export class Round {
   /** The steps of the outage, once it has begun. */
   outageSteps: OutageSteps | null = null;
   /** Whether the tested code opens a connection that the outage has come too early for. */
-  isDueAgain = false;
-  /** Whether the outage has been repeated for that connection. */
-  isRepeated = false;
+  isTooEarly = false;
+  /** Whether the outage comes after the tested code, so that it reaches that connection. */
+  isPostponed = false;
   /** The most listeners that each machine has had during the round. */
   readonly listeners: ListenerCounts;
   /** All passages from the start of the round to the end of its recovery. */
@@ -101,8 +101,6 @@ export class Round {
   private end: Mark | null = null;
   /** The same for its later work. */
   private laterEnd: Mark | null = null;
-  /** Whether a client has felt the outage. */
-  private isFelt = false;
 
   /** Resolves to a function that waits for the end of the outage. */
   private begun: Promise<(() => Promise<void>) | undefined> | null = null;
@@ -198,42 +196,42 @@ export class Round {
   }
 
   /**
-   * Takes the outage to the point at which the tested code begins. Check `whyVoid` afterwards. An outage that no client
-   * would feel is left to `repeat`, if the caller `canRepeat`.
+   * Takes the outage to the point at which the tested code begins. Check `whyVoid` afterwards. `postponing` says when
+   * the outage is left to `catchUp` instead.
    */
-  async begin(clock: RoundClock, canRepeat: boolean = false): Promise<void> {
+  async begin(clock: RoundClock, postponing: 'never' | 'ifUnfelt' | 'always' = 'never'): Promise<void> {
     const { outage } = this;
     if (outage === null) return;
     const steps = (this.outageSteps = new OutageSteps(this.run, clock));
     const begin = async (): Promise<(() => Promise<void>) | undefined> => {
       await awaitReady(steps);
       const connections = connectionsTo(this.world, outage.primary);
-      this.isFelt = connections > 0 || !outage.isBefore;
-      this.isDueAgain = connections < outage.connections && (outage.isBefore || outage.fault === 'resetTwice');
-      if (this.isFelt) return beginOutage(steps, outage, () => this.awaitClients(clock));
-      if (!canRepeat || !this.isDueAgain) throw new OutageError(UNFELT);
-      return undefined;
+      const [isUnfelt, opensMore] = [connections === 0 && outage.isBefore, connections < outage.connections];
+      this.isPostponed = postponing === 'always' || (postponing === 'ifUnfelt' && isUnfelt && opensMore);
+      if (this.isPostponed) return undefined;
+      if (isUnfelt) throw new OutageError(UNFELT);
+      // On a machine without a connection, `resetTwice` hits the first.
+      this.isTooEarly = opensMore && (outage.isBefore || (outage.fault === 'resetTwice' && connections > 0));
+      return beginOutage(steps, outage, () => this.awaitClients(clock));
     };
     await (this.begun = this.noteProblem(begin()));
     steps.lines.push(CALL_LINE);
   }
 
-  /** Brings about the whole outage once more, if it `isDueAgain`. Check `whyVoid` afterwards. */
-  async repeat(clock: RoundClock): Promise<void> {
+  /** Brings about the whole outage, if it `isPostponed`. Check `whyVoid` afterwards. */
+  async catchUp(clock: RoundClock): Promise<void> {
     const { outage, world } = this;
-    if (outage === null || !this.isDueAgain || this.whyVoid !== null) return;
+    if (outage === null || !this.isPostponed) return;
     const steps = (this.outageSteps = new OutageSteps(this.run, clock, this.outageSteps));
-    const again = { ...outage, isBefore: true, primary: primaryOf(world, outage.primary) };
-    const repeat = async (): Promise<void> => {
+    const late = { ...outage, isBefore: true, primary: primaryOf(world, outage.primary) };
+    const catchUp = async (): Promise<void> => {
       this.listeners.look();
-      if (connectionsTo(world, again.primary) === 0) throw new OutageError(UNFELT);
+      if (connectionsTo(world, late.primary) === 0) throw new OutageError(UNFELT);
       await awaitReady(steps);
-      this.isRepeated = true;
-      await beginOutage(steps, again, () => this.awaitClients(clock));
+      await beginOutage(steps, late, () => this.awaitClients(clock));
       steps.lines.push(CALL_LINE);
     };
-    await this.noteProblem(repeat());
-    if (this.isFelt && !this.isRepeated) this.outageProblem = null;
+    await this.noteProblem(catchUp());
   }
 
   /** Call it when the tested code has finished. It resolves when assertions can begin. */

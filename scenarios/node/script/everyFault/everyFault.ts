@@ -54,6 +54,8 @@ export interface SweepTarget {
   readonly fault: Trial;
   /** What later calls do without a fault, or null if the recovery is not checked. */
   readonly baseline: UsualRecovery | null;
+  /** Set if an outage comes after the body, because it was too early for a connection in the previous run. */
+  readonly isLate?: true;
 }
 
 /** The calls of `sim.everyFault` that a dry run skips. */
@@ -258,7 +260,7 @@ export class EveryFault {
       return;
     }
     if (baseline === null) {
-      if (round.isDueAgain)
+      if (round.isTooEarly)
         afterBody.remarks.push(
           notTried(`${fault.fault} for a connection that the function opens (needs the recovery check)`),
         );
@@ -272,8 +274,8 @@ export class EveryFault {
       killedTask: killed === null || this.programs.runsOn(killed) ? null : killed,
       finish: async (clock) => {
         await finishFault(clock);
-        if (round.isDueAgain) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-        await round.repeat(clock);
+        if (round.isPostponed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
+        await round.catchUp(clock);
         this.whyVoid = round.whyVoid;
         return this.whyVoid === null;
       },
@@ -362,9 +364,13 @@ export class EveryFault {
   }
 
   /** Resolves when the function is to begin. It then has until two minutes after the outage. */
-  private async beginOutage(round: Round, { call, fault, baseline }: SweepTarget, clock: RoundClock): Promise<void> {
+  private async beginOutage(
+    round: Round,
+    { call, fault, baseline, isLate }: SweepTarget,
+    clock: RoundClock,
+  ): Promise<void> {
     const { harness, loop } = this;
-    await round.begin(clock, baseline !== null);
+    await round.begin(clock, isLate ? 'always' : baseline === null ? 'never' : 'ifUnfelt');
     if (harness.hasResumed || round.whyVoid !== null) return never();
     const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
     harness.extendLimit(limitMs);

@@ -57,7 +57,7 @@ const SAVED_LENGTH_MAX = 64 * BYTES_PER_MIB;
 
 /** Matches the words of the recovery check, whose numbers do not vary. */
 const CHECK_WORDS = /^.* for 2 minutes, and (?:(?:all|none of) \d+ calls)?/;
-const REPEATED = 'The function opens its own connection, so the outage came after the body, before the later calls.';
+const POSTPONED = 'The function opens its own connection, so the outage came after the body, before the later calls.';
 const UNCALLED = 'The run ended before the function was called.';
 
 const outcomeSentence = (result: ScriptResult): string => {
@@ -117,7 +117,7 @@ const failureKindOf = (
             reactionSentence(round, call.round),
             outcomeSentence(result),
             ...(isCalled ? [] : [UNCALLED]),
-            round.isRepeated ? REPEATED : '',
+            round.isPostponed ? POSTPONED : '',
           ]
         : null,
     actions: isFirst ? (told?.actions ?? []) : [],

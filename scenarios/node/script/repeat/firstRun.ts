@@ -10,11 +10,12 @@ export const firstRun = async (setup: ScriptSetup, seed: number, dryRuns: DryRun
   later.length = 0;
   for (let from = 0; ; from++) {
     const dry = dryRuns?.arePossible === true ? dryRuns : null;
+    const early = await dry?.begin(seed, from);
     const result =
-      (await dry?.begin(seed, from)) ??
-      (await runScript(setup, seed, { faults: null, isShown: dry === null, skip: { from, hold: 'called' } }));
+      early ?? (await runScript(setup, seed, { faults: null, isShown: dry === null, skip: { from, hold: 'called' } }));
     const { isDry, calls, survey } = result.sweep;
-    if (!isDry && result.failure === null && calls.length < from) throw missedError();
+    // Each call that an earlier run has made must come again.
+    if (!isDry && result.failure === null && calls.length < (early === null ? from + 1 : from)) throw missedError();
     if (!isDry) return result;
     if (survey === null || survey.seen.length === 0) later.push(NO_LATER_WORK);
     else {

@@ -52,6 +52,11 @@ export interface FailureList {
   add(result: ScriptResult, trial: FailedTrial): Promise<void>;
 }
 
+interface Attempt {
+  readonly verdict: 'void' | 'passed' | 'accepted' | 'failed';
+  readonly result: ScriptResult;
+}
+
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
   /** The faults that were tried with the latest seed. */
@@ -129,34 +134,18 @@ export class Sweeps {
     for (const [done, [index, target]] of own.entries()) {
       const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
       this.showProgress(`seed ${seed}, ${done} of ${counted(own.length, 'fault')} tried${failures}`);
-      const result = await runScript(this.setup, seed, { faults: null, target, isShown: only !== undefined });
-      const { whyVoid, afterBody } = result.sweep;
-      if (whyVoid !== null) {
-        this.countVoid(target.fault, whyVoid);
-        ended(result, index + 1);
-        continue;
-      }
-      const { failure: first } = result;
-      const { acceptance, unrecovered } = this.judge(target, result);
+      const attempt = (one: SweepTarget): Promise<Attempt> => this.attempt(seed, one, index + 1, ended, kinds);
+      const { verdict, result } = await attempt(target);
+      if (verdict === 'void') continue;
+      // A second outage in the same run could undo the first.
+      const isTooEarly = verdict !== 'failed' && target.baseline !== null && result.sweep.round?.isTooEarly === true;
+      const verdicts = [verdict, isTooEarly && (await attempt({ ...target, isLate: true })).verdict];
       tried.push(target.fault);
       this.isUndisturbed &&= result.sweep.isUndisturbed;
       hasRejected ||= result.sweep.outcome?.status === 'rejected';
-      if (acceptance === 'accepted') excused.add(target.fault);
-      if (result.failure === null || acceptance === 'accepted') {
-        this.note(afterBody.remarks);
-        if (result.failure === null) this.countRejection(result);
-        if (
-          first !== null &&
-          first.isInvariant !== true &&
-          first.isRecovery !== true &&
-          !result.hasBodyEnded &&
-          !result.sweep.isCutShort
-        )
-          this.endings.add(sourceLineOf(first.error) ?? 'in the body');
-        ended(result, index + 1);
-        continue;
-      }
-      await kinds.add(result, { ...target, number: index + 1, acceptance, unrecovered });
+      if (verdicts.includes('failed')) continue;
+      if (verdicts.includes('accepted')) excused.add(target.fault);
+      else this.countRejection(result);
     }
     if (tried.length === 0 && elsewhere.length === 0)
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${remarkLines(this.voidRemarks()).join(' ')}`);
@@ -213,6 +202,33 @@ export class Sweeps {
     printLine([headline, ...remarkLines(remarks)].join('\n  '));
   }
 
+  /** Makes one run with a fault, and passes it to `ended` or to `kinds`. */
+  private async attempt(
+    seed: number,
+    target: SweepTarget,
+    number: number,
+    ended: (result: ScriptResult, fault: number) => void,
+    kinds: FailureList,
+  ): Promise<Attempt> {
+    const result = await runScript(this.setup, seed, { faults: null, target, isShown: this.only !== undefined });
+    const { failure, hasBodyEnded, sweep } = result;
+    if (sweep.whyVoid !== null) {
+      this.countVoid(target, sweep.whyVoid);
+      ended(result, number);
+      return { verdict: 'void', result };
+    }
+    const { acceptance, unrecovered } = this.judge(target, result);
+    if (failure !== null && acceptance !== 'accepted') {
+      await kinds.add(result, { ...target, number, acceptance, unrecovered });
+      return { verdict: 'failed', result };
+    }
+    this.note(sweep.afterBody.remarks);
+    if (failure !== null && !hasBodyEnded && !sweep.isCutShort)
+      this.endings.add(sourceLineOf(failure.error) ?? 'in the body');
+    ended(result, number);
+    return { verdict: failure === null ? 'passed' : 'accepted', result };
+  }
+
   private note(remarks: readonly Remark[]): void {
     for (const remark of remarks) this.remarks.set(remark.text, remark);
   }
@@ -252,8 +268,8 @@ export class Sweeps {
     if (this.reasons.size < REASONS_MAX) this.reasons.add(summaryOf(outcome.reason, result, REASON_LENGTH_MAX));
   }
 
-  private countVoid(fault: Trial, why: string): void {
-    const what = isOutage(fault) ? outageText(fault) : '';
+  private countVoid({ fault, isLate }: SweepTarget, why: string): void {
+    const what = isOutage(fault) ? `${outageText(fault)}${isLate ? ' after the body' : ''}` : '';
     const known = this.voids.get(`${what} ${why}`) ?? { what, why, count: 0 };
     this.voids.set(`${what} ${why}`, { ...known, count: known.count + 1 });
   }
