@@ -385,11 +385,16 @@ describe('an SQL error that is caught in a sweep', () => {
     expect(await messageOf(sweep(['SELECT * FROM migrations'], [sql]))).toMatch(expected),
   );
 
-  test('passes if it also occurs without a fault', () =>
-    check(sweep(["SELECT 1, 'a' FROM migrations"], ["SELECT 2, 'b' FROM migrations"])));
+  test('passes and is named if it also occurs without a fault', async () => {
+    await check(sweep(["SELECT 1, 'a' FROM migrations"], ["SELECT 2, 'b' FROM migrations"]));
+    expect(printed()).toMatch(/Not judged: .*SQL that fails even without a fault \(SELECT .* FROM migrations\)/);
+  });
 
   test('passes if the code then creates what was missing', () =>
     check(sweep([], ['SELECT * FROM failures', 'CREATE TABLE failures ()'])));
+
+  test('fails the test if the code then creates something else', async () =>
+    expect(await messageOf(sweep([], ['SELECT * FROM failures', 'CREATE TABLE audit ()']))).toMatch(/42P01/));
 
   test('passes if a fault can cause it', () => check(sweep([], ['INSERT INTO orders (id) VALUES (1)'])));
 });

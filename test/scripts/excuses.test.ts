@@ -159,7 +159,53 @@ describe('later calls that fail an assertion', () => {
   });
 });
 
+describe('later calls that stop short of a command', () => {
+  test('fail the test if they get other replies than usual', async () => {
+    const start = async (redis: Redis) => async () => (await redis.set('lock', 1, 'NX')) && redis.del('lock');
+    expect(messagesOf(await failureOf(sweeping(start, LOST)))).toEqual(['all 7 calls stopped short of DEL lock']);
+  });
+
+  test('are named if they get the usual replies', async () => {
+    const start = async (redis: Redis) => {
+      let hasClosed = false;
+      redis.on('close', () => (hasClosed = true));
+      return async () => (await redis.get('k'), hasClosed || redis.sadd('audit', 1));
+    };
+    await run(sweeping(start, LOST));
+    expect(printed()).toContain('Not judged: later calls that get the usual replies, but stop short of SADD audit');
+  });
+});
+
+test('a command that Redis refuses even without a fault is named', async () => {
+  const start = async (redis: Redis) => (await redis.sadd('s', 1), () => redis.incr('s').catch(ignore));
+  await run(sweeping(start, LOST));
+  expect(printed()).toContain('commands that Redis refuses even without a fault (INCR s with WRONGTYPE)');
+});
+
 describe('each client', () => {
+  test('of two machines with the same poller, only the one that has stopped is named', async () => {
+    const body: Body = async (sim) => {
+      for (const machine of ['a', 'b'])
+        await sim.spawn(machine, () => {
+          const poller = io(sim, machine === 'a' ? GIVES_UP : {});
+          setInterval(() => poller.get('flags').catch(ignore), 2000);
+        });
+      await sweeping(async (redis) => (await redis.ping(), () => redis.get('k')), { kinds: ['restarted'] })(sim);
+    };
+    expect(messagesOf(await failureOf(body))).toEqual(["GET flags of 'a' did not succeed again"]);
+  });
+
+  test('a pass says that an accepted failure keeps the calls from another client', async () => {
+    const start = async (redis: Redis, sim: Simulation) => {
+      const other = io(sim);
+      await Promise.all([redis.ping(), other.ping()]);
+      return () => redis.set('k', 1).then(() => other.sadd('audit', 1));
+    };
+    const accept = [{ fault: 'demoted', error: 'READONLY', reason: 'known' }] as const;
+    await run(sweeping(start, { kinds: ['demoted'], accept }), { deployment: 'managed' });
+    expect(printed()).toContain('the clients that later calls do not reach after an accepted failure');
+  });
+
   test('every problem is reported, and an entry for one hides no other', async () => {
     const bodyWith = (isBroken: boolean, accept: readonly AcceptedFailure[]) =>
       sweeping(
@@ -287,6 +333,25 @@ describe('an outage that comes before the connection', () => {
   ] as const)('is named without the recovery check (another client is connected: %s)', async ([hasOther, remark]) => {
     await run(lazy({ kinds: [...KINDS, 'replyLost'], recovery: false }, hasOther), { deployment: 'managed' });
     expect(printed()).toContain(remark);
+  });
+
+  test('comes again in a cluster, where another client is connected to the silent primary', async () => {
+    const body: Body = async (sim) => {
+      const other = new Redis.Cluster(sim.nodes, { redisOptions: { socketTimeout: 5000 } }).on('error', ignore);
+      const redis = new Redis.Cluster(sim.nodes, { lazyConnect: true }).on('error', ignore);
+      await other.get('k');
+      return (await sim.everyFault(() => other.get('k').then(() => redis.set('k', 1)), { kinds: ['silent'] })).status;
+    };
+    expect((await failureOf(body, { deployment: 'cluster' })).message).toContain('the outage came after the body');
+  });
+
+  test('is named for a command that only the first call sends', async () => {
+    const body: Body = (sim) => {
+      const redis = io(sim, { lazyConnect: true });
+      return sim.everyFault(async () => (await redis.get('page')) ?? redis.set('page', 1), { kinds: ['demoted'] });
+    };
+    await run(body, { deployment: 'managed' });
+    expect(printed()).toContain('demoted at SET page, which later calls do not send');
   });
 
   test('does not count if each call closes its connection', async () => {

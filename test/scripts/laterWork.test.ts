@@ -93,6 +93,44 @@ test('a call without later work takes as long beside a heartbeat as alone', asyn
   expect(Math.max(...lengths)).toBeLessThanOrEqual(4);
 });
 
+test.for([2000, 7000])('a write is told from a heartbeat of the same kind, which comes every %i ms', async (beatMs) => {
+  const error = await failureOf(async (sim) => {
+    const [redis, beating] = [io(sim), io(sim)];
+    setInterval(() => beating.incr('count:1').catch(ignore), beatMs);
+    const order = () => redis.get('k').then(() => void setTimeout(() => redis.incr('count:2'), 500));
+    await sim.everyFault(order, { ...LOST, recovery: false });
+    assert.equal(await redis.get('count:2'), '1');
+  });
+  expect(commandsOf(error)).toEqual(['INCR count:2']);
+});
+
+test('a periodic write is tried where the call changes its arguments', async () => {
+  const error = await failureOf(async (sim) => {
+    const [redis, pending] = [io(sim), [] as unknown[]];
+    setInterval(() => redis.incrby('views', pending.splice(0).length), 2000);
+    await sim.everyFault(async () => pending.push(await redis.get('page')), { ...LOST, recovery: false });
+    assert.equal(await redis.get('views'), '1');
+  });
+  expect(commandsOf(error)).toEqual(['INCRBY views']);
+});
+
+test('a read that follows the function, and no write, is named as not tried', async () => {
+  await run(async (sim) => {
+    const redis = io(sim);
+    await sim.everyFault(() => redis.set('k', 1).then(() => void setTimeout(() => redis.get('flags'), 100)), LOST);
+  });
+  expect(printed()).toMatch(/Not tried: .*GET flags after the function/);
+});
+
+test('a hold that a busy client has shortened says so', async () => {
+  await run(async (sim) => {
+    const redis = io(sim);
+    setInterval(() => redis.pipeline(Array.from({ length: 50 }, () => ['exists', 'busy'])).exec(), 100);
+    await sim.everyFault(() => redis.set('k', 1), { ...LOST, recovery: false });
+  });
+  expect(printed()).toMatch(/writes more than 2\.\d+ s after the function, since the clients send too many commands/);
+});
+
 test('a job of BullMQ is awaited, and its commands get their faults', async () => {
   const error = await failureOf(async (sim) => {
     const [connection, redis] = [{ url: sim.url }, io(sim)];
@@ -112,7 +150,7 @@ test('of a series that goes on, only the first write is awaited, and the others 
     await sim.everyFault(lease, LOST);
     assert.ok((await redis.pttl('lease')) > 0);
   });
-  expect(printed()).toMatch(/passed 2 faults at 2 commands.*\n {2}Not tried: PEXPIRE lease long after the function/);
+  expect(printed()).toMatch(/passed 2 faults at 2 commands.*\n {2}Not tried: PEXPIRE lease after the function/);
 });
 
 test.for([30_000, 300_000])("a program's write after %i ms is named as not tried", async (delayMs) => {
@@ -135,7 +173,7 @@ test.for([30_000, 300_000])("a program's write after %i ms is named as not tried
     },
     { limitMs: 600_000 },
   );
-  expect(printed()).toMatch(/passed 1 fault at 1 command.*\n {2}Not tried: INCR reminders long after the function/);
+  expect(printed()).toMatch(/passed 1 fault at 1 command.*\n {2}Not tried: INCR reminders after the function/);
 });
 
 test('each of two calls has its own later work', async () => {

@@ -30,6 +30,7 @@ export interface Application {
   readonly swallows: boolean;
   readonly key: string;
   readonly retryMs: number;
+  readonly pollMs: number;
   readonly seed: number;
   readonly surroundings: readonly (typeof SURROUNDINGS)[number][];
 }
@@ -46,8 +47,6 @@ interface Context extends Application {
 interface Defect {
   readonly deployments: readonly Deployment[];
   readonly exposedBy: readonly string[];
-  /** Whether only the function's error shows it. */
-  readonly isSilentOnWire?: true;
   /** Sets the application up, and returns its function. */
   start(context: Context): Promise<() => Promise<unknown>>;
 }
@@ -130,9 +129,9 @@ const DEFECTS = {
   'ends its poller': {
     deployments: ['standalone'],
     exposedBy: ['restarted'],
-    start: async ({ sim, connect, isFixed, key }) => {
+    start: async ({ sim, connect, isFixed, key, pollMs }) => {
       const [redis, poller] = [await connect(), await connect({ maxRetriesPerRequest: 3 })];
-      const next = () => sim.sleep(900).then(poll);
+      const next = () => sim.sleep(pollMs).then(poll);
       const poll = (): Promise<unknown> => poller.llen('outbox').then(next, () => isFixed && next());
       void next();
       return () => redis.set(key, 1);
@@ -151,7 +150,6 @@ const DEFECTS = {
   'has a lock without an expiry': {
     deployments: ['standalone'],
     exposedBy: ['replyLost'],
-    isSilentOnWire: true,
     start: async ({ connect, isFixed, key }) => {
       const redis = await connect({ socketTimeout: undefined });
       return async () => {
@@ -183,9 +181,10 @@ export const generateApplications = (seed: number, count: number, isSurrounded =
     return {
       defect,
       deployment: random.pick(DEFECTS[defect].deployments),
-      swallows: random.below(2) === 0 && (DEFECTS[defect] as Defect).isSilentOnWire !== true,
+      swallows: random.below(2) === 0,
       key: `${random.pick(['cart', 'user', 'page'])}:${random.below(1000)}`,
       retryMs: random.pick([50, 200, 2000]),
+      pollMs: random.pick([900, 20_000, 60_000]),
       seed: 1 + random.below(1000),
       surroundings: isSurrounded ? SURROUNDINGS.filter(() => random.below(2) === 0) : [],
     };

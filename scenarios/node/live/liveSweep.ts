@@ -26,6 +26,7 @@ import {
   sweptText,
   untriedRepeats,
   untriedTaken,
+  unjudgedRefusals,
 } from '../sweep/sweepText.ts';
 import { RoundRecovery, type UsualClients, runningWork } from './roundRecovery.ts';
 import { notTried, remarkLines, textsOf } from '../sweep/remarks.ts';
@@ -175,6 +176,7 @@ export class LiveSweep {
     const remarks = [
       ...(plan.faults.length === 0 ? [] : untriedRepeats([plan], 'raising `repeats`')),
       ...untriedTaken([plan]),
+      ...unjudgedRefusals(first),
       ...(background?.untried ?? []),
       ...(options.recovery === true ? (background?.unjudged ?? []) : []),
     ];

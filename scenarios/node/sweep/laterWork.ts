@@ -18,6 +18,8 @@ export const HOLD_MS: number = 4 * AWAITED_MS;
 const REPLIES_MAX = 5000;
 const HOLD_POLL_MS = 100;
 const POLL_MS = 10;
+/** How far the function may shift a command that also comes without it. */
+const SHIFT_MICROS_MAX = 50_000;
 
 interface Seen {
   readonly atMicros: number;
@@ -26,6 +28,8 @@ interface Seen {
   readonly patterns: readonly string[];
   /** The kind of write, or null if it has not written. */
   readonly write: string | null;
+  /** The command with its arguments. */
+  readonly text: string;
 }
 
 /** The replies while a body was held. */
@@ -42,8 +46,10 @@ export interface LaterWork {
   readonly lastMs: number;
   /** The shapes and patterns of the commands that also come without the function. */
   readonly background: ReadonlySet<string>;
-  /** The kinds of write that come later still. */
+  /** The kinds of write that come later still, and the patterns of the reads that follow the last write. */
   readonly untried: readonly string[];
+  /** The time for which writes are awaited, if the hold has ended early. */
+  readonly shortenedMs?: number;
 }
 
 export const NO_LATER_WORK: LaterWork = { writes: new Map(), lastMs: 0, background: new Set(), untried: [] };
@@ -68,7 +74,8 @@ export const hold = (world: World, clock: RoundClock): { readonly survey: Survey
   const observe = (passage: Passage): void => {
     if (passage.side === 'request') return;
     const patterns = [patternOf(passage), ...resultsOf(passage, 0).map(({ pattern }) => pattern)];
-    survey.seen.push({ atMicros: kernel.now, shape: shapeOf(passage), patterns, write: writeOf(world, passage) });
+    const [write, text] = [writeOf(world, passage), passage.command?.text ?? ''];
+    survey.seen.push({ atMicros: kernel.now, shape: shapeOf(passage), patterns, write, text });
     survey.untilMicros = kernel.now;
   };
   const wait = async (): Promise<void> => {
@@ -81,30 +88,64 @@ export const hold = (world: World, clock: RoundClock): { readonly survey: Survey
   return { survey, done: wait() };
 };
 
+/** Returns the writes that have no usual one at the same time. With `isExact`, its arguments must be the same too. */
+const unpaired = (writes: readonly Seen[], usual: readonly Seen[], isExact: boolean): readonly Seen[] => {
+  const left = Map.groupBy(usual.toReversed(), ({ text }) => (isExact ? text : ''));
+  return writes.filter(({ atMicros, text }) => {
+    const candidates = left.get(isExact ? text : '') ?? [];
+    while ((candidates.at(-1)?.atMicros ?? Infinity) < atMicros - SHIFT_MICROS_MAX) candidates.pop();
+    return (candidates.at(-1)?.atMicros ?? Infinity) > atMicros + SHIFT_MICROS_MAX || candidates.pop() === undefined;
+  });
+};
+
+/** Returns those writes of one kind that the function has caused. The strictest comparison that finds most of the usual ones decides. */
+const causedAmong = (writes: readonly Seen[], usual: readonly Seen[]): readonly Seen[] => {
+  for (const isExact of [true, false]) {
+    const caused = unpaired(writes, usual, isExact);
+    if (2 * (writes.length - caused.length) >= usual.length) return caused;
+  }
+  // The function has shifted the phase of a heartbeat, or its random delays.
+  return writes.length > (usual.length > 1 ? 1.25 * usual.length + 1 : usual.length) ? writes : [];
+};
+
 /** Compares the hold after a function with that of a run without it, which has begun at the same time. */
 export const laterWorkOf = (called: Survey, idle: Survey): LaterWork => {
-  const untilMicros = Math.min(called.untilMicros, idle.untilMicros);
-  const awaitedMicros = called.fromMicros + ((called.untilMicros - called.fromMicros) * AWAITED_MS) / HOLD_MS;
-  const writesIn = ({ seen }: Survey): Map<string | null, readonly Seen[]> => Map.groupBy(seen, ({ write }) => write);
-  const usual = writesIn(idle);
-  const countOf = (seen: readonly Seen[] = []): number => seen.filter(({ atMicros }) => atMicros <= untilMicros).length;
-  const work = { writes: new Map<string, number>(), lastMs: 0, untried: [] as string[] };
-  for (const [write, seen] of writesIn(called)) {
-    // The function shifts the phase of a heartbeat, and its random delays.
-    const isPeriodic = usual.get(write)?.some(({ atMicros }) => atMicros > awaitedMicros) === true;
-    const usualCount = countOf(usual.get(write));
-    if (write === null || (usualCount > 0 && countOf(seen) <= (isPeriodic ? 1.25 * usualCount + 1 : usualCount)))
-      continue;
-    const soon = seen.filter(({ atMicros }) => atMicros <= awaitedMicros);
+  const { fromMicros } = called;
+  const lengthMicros = Math.min(called.untilMicros, idle.untilMicros) - fromMicros;
+  const awaitedMicros = fromMicros + (lengthMicros * AWAITED_MS) / HOLD_MS;
+  // A command at the very end may be just beyond that of the other hold.
+  const seen = called.seen.filter(({ atMicros }) => atMicros <= fromMicros + lengthMicros - SHIFT_MICROS_MAX);
+  const usual = Map.groupBy(
+    idle.seen.filter(({ atMicros }) => atMicros <= fromMicros + lengthMicros),
+    ({ write }) => write,
+  );
+  const [writes, untried] = [new Map<string, number>(), [] as string[]];
+  let lastMicros = fromMicros;
+  for (const [write, same] of Map.groupBy(seen, (one) => one.write)) {
+    if (write === null) continue;
+    const caused = causedAmong(same, usual.get(write) ?? []);
+    const soon = caused.filter(({ atMicros }) => atMicros <= awaitedMicros);
     // Of a series that goes on, such as the renewals of a lease, only the first is awaited.
-    const awaited = soon.length < seen.length ? soon.slice(0, 1) : soon;
-    if (awaited.length < seen.length) work.untried.push(write);
-    for (const { atMicros } of awaited.slice(-1)) {
-      work.writes.set(write, awaited.length);
-      work.lastMs = Math.max(work.lastMs, (atMicros - called.fromMicros) / MICROS_PER_MS);
-    }
+    const last = soon.at(caused.length - soon.length > 1 ? 0 : -1);
+    if (last !== caused.at(-1)) untried.push(write);
+    if (last === undefined) continue;
+    writes.set(write, same.indexOf(last) + 1);
+    lastMicros = Math.max(lastMicros, last.atMicros);
   }
-  return { ...work, background: new Set(idle.seen.flatMap(({ shape, patterns }) => [shape, ...patterns])) };
+  const background = new Set(idle.seen.flatMap(({ shape, patterns }) => [shape, ...patterns]));
+  const readMicros = writes.size === 0 ? -1 : lastMicros + TRAILING_MS * MICROS_PER_MS;
+  for (const {
+    write,
+    atMicros,
+    patterns: [pattern = ''],
+  } of seen)
+    if (write === null && atMicros > readMicros && !background.has(pattern)) untried.push(pattern);
+  const isShort =
+    Math.max(called.seen.length, idle.seen.length) >= REPLIES_MAX && lengthMicros < HOLD_MS * MICROS_PER_MS;
+  return {
+    ...{ writes, background, untried: [...new Set(untried)], lastMs: (lastMicros - fromMicros) / MICROS_PER_MS },
+    ...(isShort && { shortenedMs: Math.floor((awaitedMicros - fromMicros) / MICROS_PER_MS) }),
+  };
 };
 
 /** The longest time for which later work is awaited. */

@@ -72,6 +72,8 @@ export const waitLine = (event: string): CodeLine => [`await sim.wait('${event}'
 export const commandStep = (...argv: readonly string[]): Omit<Step, 'target'> => ({ do: 'command', with: { argv } });
 
 export class OutageSteps {
+  /** Whether the tested code opens a connection that the outage has come too early for. */
+  isTooEarly = false;
   /** The code that repeats the steps so far. */
   readonly lines: CodeLine[];
   /** The indexes of the plan's steps that are the outage itself, and of those that only prepare it or clean up. */

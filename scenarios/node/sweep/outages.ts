@@ -32,6 +32,8 @@ export interface PlannedOutage {
   readonly isBefore: boolean;
   /** The number of connections to the group that the clients had after the function, without a fault. */
   readonly connections: number;
+  /** How many of them led to the primary. */
+  readonly connectionsToPrimary: number;
 }
 
 /** The name of the node that `resharded` adds to a cluster, if the deployment has such a node. */
@@ -148,7 +150,7 @@ const replace = async (
  * does. A call that begins during the outage meets the state that its client is less likely to survive: an open
  * connection leads to a machine that is gone, and a new one is accepted by the frozen primary.
  */
-const silent: OutageScript = async (steps, { primary, isBefore }, group) => {
+const silent: OutageScript = async (steps, { primary, isBefore, connectionsToPrimary }, group) => {
   const replicas = replicasOf(steps.world, primary);
   const promoted = (): NodeView | undefined => replicas.find(({ role }) => role === 'primary');
   const thaw = isBefore ? null : await freezeExpiries(steps);
@@ -157,12 +159,14 @@ const silent: OutageScript = async (steps, { primary, isBefore }, group) => {
   const successor = promoted() as NodeView;
   await steps.sleep(SPREADING_MS);
   await thaw?.();
-  const isConnected = steps.world.applications.runs.some(({ traffic }) =>
-    traffic.openConnections().some(({ server }) => server === primary),
-  );
+  const connections = (): number =>
+    steps.world.applications.runs.flatMap(({ traffic }) =>
+      traffic.openConnections().filter(({ server }) => server === primary),
+    ).length;
   // The replica returns even if the function is still running, since that may wait for it.
   const restored = (async (): Promise<void> => {
-    if (!isBefore && !isConnected) await steps.clock.skip(FROZEN_AFTER_CALL_MS);
+    if (!isBefore && connections() === 0) await steps.clock.skip(FROZEN_AFTER_CALL_MS);
+    steps.isTooEarly ||= !isBefore && connections() < connectionsToPrimary;
     await replace(steps, viewOf(steps.world, primary), successor, group);
     await steps.healthy();
   })();

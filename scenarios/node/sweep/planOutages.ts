@@ -57,6 +57,7 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
     const at = (places: typeof kinds, fault: Outage, isBefore: boolean): readonly PlannedOutage[] =>
       places.map(({ primary, key }) => ({
         ...{ fault, primary, key, isBefore, connections: connectionsTo(world, primary) },
+        connectionsToPrimary: liveConnections(world).filter(({ server }) => server === primary).length,
         group: groups.length > 1 ? group.name : null,
         ...(places.length > 1 && { shard: primary }),
       }));

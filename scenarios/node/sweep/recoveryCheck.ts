@@ -80,8 +80,8 @@ export interface FailedCalls {
 export interface Recovery {
   readonly calls: readonly FailedCalls[];
   readonly background: readonly BackgroundProblem[];
-  /** The assertions that every attempt has failed, although it got the usual replies. */
-  readonly assertions: readonly unknown[];
+  /** The last attempts of the functions that have failed an assertion or skipped commands despite the usual replies. */
+  readonly unjudged: readonly FailedAttempt[];
   /** The keys that had to be put back before something worked again. */
   readonly putBack: readonly Bytes[];
 }
@@ -102,16 +102,30 @@ const GAPS_MS: readonly number[] = [1000, 4000, 10_000, 15_000, 30_000, 30_000, 
 const GAP_MS_MAX = Math.max(...GAPS_MS);
 const LEARNED_CALL_MS = 10_000;
 /** A command is periodic if it succeeds in two such periods. */
-const PERIOD: IdlePeriod = { ms: 15_000, resultsMax: 1000 };
+const PERIOD: IdlePeriod = { ms: 65_000, resultsMax: 2000 };
 /** The time between them. It outlasts the outages, so that work which ends by itself meanwhile is not expected back. */
-const PAUSE: IdlePeriod = { ms: 180_000, resultsMax: 2000 };
+const PAUSE: IdlePeriod = { ms: 120_000, resultsMax: 2000 };
 const POLL_MS = 50;
 
 const repliesIn = (results: readonly CommandResult[]): ReadonlySet<string> =>
-  new Set(results.map(({ pattern, reply }) => `${pattern} ${kindOfReply(reply)}`));
+  new Set(results.map(({ pattern, reply }) => `${pattern}\n${kindOfReply(reply)}`));
 
 const isOfAssertion = (problem: CallProblem | null): boolean =>
   problem?.kind === 'rejects' && isAssertion(inexcusableIn(problem.reason));
+
+/**
+ * Whether Redis has no part in the failure. The first call may have left the test's own counters wrong, and a function
+ * may send a command only now and then. Neither changes what Redis replies.
+ */
+const hasUsualReplies = ({ usual, calls }: Attempts, { call, wire }: FailedAttempt): boolean => {
+  const skipped = wire.flatMap((one) => (one.problem === 'skipped' ? one.names : []));
+  const expected = new Set([...usual.replies].filter((reply) => !skipped.includes(reply.split('\n', 1).join())));
+  return (
+    (call === null || isOfAssertion(call)) &&
+    wire.every(({ problem }) => problem === 'skipped') &&
+    calls.some(({ results }) => expected.isSubsetOf(repliesIn(results)))
+  );
+};
 
 export class RecoveryCheck {
   readonly #steps: OutageSteps;
@@ -187,26 +201,15 @@ export class RecoveryCheck {
       return usual === undefined ? [] : [{ repeated, usual, calls: [], failed: [] }];
     });
     const recoveryNow = (keys: readonly Bytes[] = []): Recovery => {
-      const failing = all.flatMap(({ failed, ...one }) =>
-        failed === null ? [] : { ...one, attempts: failed.slice(0, GAPS_MS.length) },
-      );
-      // The first call may have left the test's own counters wrong. That does not change what Redis replies.
-      const isUnjudged = ({ attempts, calls, usual }: (typeof failing)[number]): boolean =>
-        isOfAssertion(attempts.at(-1)?.call ?? null) &&
-        attempts.at(-1)?.wire.length === 0 &&
-        calls.some(({ results }) => usual.replies.isSubsetOf(repliesIn(results)));
-      return {
-        calls: failing.flatMap((one) =>
-          isUnjudged(one) ? [] : { attempts: one.attempts, clients: one.usual.clients.length },
-        ),
-        background: judge.background(),
-        assertions: failing
-          .filter(isUnjudged)
-          .flatMap(({ attempts }) =>
-            attempts.slice(-1).map(({ call }) => (call?.kind === 'rejects' ? call.reason : null)),
-          ),
-        putBack: keys,
-      };
+      const [calls, unjudged] = [[] as FailedCalls[], [] as FailedAttempt[]];
+      for (const one of all) {
+        const attempts = one.failed?.slice(0, GAPS_MS.length) ?? [];
+        const last = attempts.at(-1);
+        if (last === undefined) continue;
+        if (hasUsualReplies(one, last)) unjudged.push(last);
+        else calls.push({ attempts, clients: one.usual.clients.length });
+      }
+      return { calls, unjudged, background: judge.background(), putBack: keys };
     };
     for (const gapMs of GAPS_MS) if (await this.#attempt(judge, all, gapMs)) return recoveryNow();
     const before = recoveryNow();
@@ -231,10 +234,9 @@ export class RecoveryCheck {
       const [{ usual, calls, failed }, last] = [one, one.calls.at(-1)];
       if (failed === null || last === undefined) return;
       const call = usual.problem === null ? (last.problem ?? (usual.hasStray ? null : last.stray)) : null;
-      const wire = judge.call(
-        usual,
-        calls.map(({ results }) => results),
-      );
+      const attempts = calls.map(({ results }) => results);
+      // A call that fails skips the rest of its commands as a matter of course.
+      const wire = judge.call(usual, attempts).filter(({ problem }) => call === null || problem !== 'skipped');
       if (call === null && wire.length === 0) one.failed = null;
       // What the wire shows says more than the assertion that it has made fail.
       else failed[calls.length - 1] = { call: wire.length > 0 && isOfAssertion(call) ? null : call, wire };

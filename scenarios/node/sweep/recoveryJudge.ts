@@ -32,7 +32,9 @@ export type BackgroundProblem =
 /** What the replies show against a call. */
 export type WireProblem =
   | { readonly problem: 'refused'; readonly result: CommandResult }
-  | { readonly problem: 'unserved'; readonly machine: string; readonly client: UsualClient };
+  | { readonly problem: 'unserved'; readonly machine: string; readonly client: UsualClient }
+  /** The client works, but no call gets as far as these kinds of command, as behind a lock that is never released. */
+  | { readonly problem: 'skipped'; readonly machine: string; readonly names: readonly string[] };
 
 /** What a run with a fault has started, and must therefore have again. */
 export interface Started {
@@ -157,13 +159,14 @@ export class RecoveryJudge {
     const background = this.#wire.since(this.#fromMicros).filter(({ pattern }) => periodic.has(pattern));
     const works = attempts.map((results) => workIn(this.#wire.world, [...results, ...background]));
     const refused = remainingErrors(attempts.at(-1) ?? []).filter((result) => !usual.errors.has(errorKindOf(result)));
-    const isServed = (client: UsualClient): boolean =>
-      works.some((done) => missingWork(client, done).length < client.work.size);
-    return [
-      ...refused.map((result) => ({ problem: 'refused', result }) as const),
-      ...usual.clients
-        .filter((client) => !isServed(client) && !refused.some(({ pattern }) => client.work.has(pattern)))
-        .map((client) => ({ problem: 'unserved', machine: client.machine, client }) as const),
-    ];
+    const problemOf = (client: UsualClient): readonly WireProblem[] => {
+      const [{ machine, work }, missing] = [client, works.map((done) => new Set(missingWork(client, done)))];
+      const names = [...work.keys()].filter((kind) => missing.every((kinds) => kinds.has(kind)));
+      if (names.length === 0 || refused.some(({ pattern }) => work.has(pattern))) return [];
+      return [
+        names.length < work.size ? { problem: 'skipped', machine, names } : { problem: 'unserved', machine, client },
+      ];
+    };
+    return [...refused.map((result) => ({ problem: 'refused', result }) as const), ...usual.clients.flatMap(problemOf)];
   }
 }

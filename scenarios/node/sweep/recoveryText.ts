@@ -35,12 +35,16 @@ export const backgroundText = (problem: BackgroundProblem, { ofMachine }: Pick<R
 /** A function's only client needs no name. */
 const wireText = (problem: WireProblem, clients: number, run: RunWording): string => {
   if (problem.problem === 'refused') return `got ${problem.result.code} for ${problem.result.label}`;
+  const whose = run.ofMachine(problem.machine);
+  if (problem.problem === 'skipped') return `stopped short of ${someText(problem.names)}${whose}`;
   const [kind = ANY_COMMAND] = clients === 1 ? [] : problem.client.work.keys();
-  return `ended without a successful ${kind}${run.ofMachine(problem.machine)}`;
+  return `ended without a successful ${kind}${whose}`;
 };
 
-const machineOf = (problem: WireProblem): string =>
-  problem.problem === 'refused' ? problem.result.command.by : problem.machine;
+const machineOf = (problem: WireProblem): string | null => {
+  if (problem.problem === 'refused') return problem.result.command.by;
+  return problem.problem === 'skipped' ? null : problem.machine;
+};
 
 /** A call that fails may not reach its other clients, so it is one breakage with all that its wire shows. */
 const breakagesIn = ({ call, wire }: FailedAttempt, clients: number, run: RunWording): readonly Breakage[] => {
@@ -84,13 +88,21 @@ export const breakagesOf = ({ calls, background }: Recovery, run: RunWording): r
   return [...new Map(all.map((one) => [one.text, one])).values()];
 };
 
-/** Names what the check has excused. */
-export const excusesOf = ({ assertions, putBack: [key] }: Recovery, run: RunWording): readonly Remark[] => [
-  ...assertions.map((error) =>
-    notJudged(
-      `later calls that get the usual replies, but fail an assertion (${summaryOf(error, run, REASON_LENGTH_MAX)})`,
-    ),
-  ),
+const unjudgedText = ({ call, wire }: FailedAttempt, run: RunWording): string =>
+  call?.kind === 'rejects'
+    ? `fail an assertion (${summaryOf(call.reason, run, REASON_LENGTH_MAX)})`
+    : `stop short of ${someText(wire.flatMap((one) => (one.problem === 'skipped' ? one.names : [])))}`;
+
+/** Whether the call fails at one client, and so does not show the state of another. */
+const hidesClient = ({ call, wire }: FailedAttempt): boolean =>
+  call !== null && wire.length > 1 && wire.some(({ problem }) => problem === 'unserved');
+
+/** Names what the check has excused or could not see. A failure that is not accepted makes this moot. */
+export const excusesOf = ({ calls, unjudged, putBack: [key] }: Recovery, run: RunWording): readonly Remark[] => [
+  ...unjudged.map((attempt) => notJudged(`later calls that get the usual replies, but ${unjudgedText(attempt, run)}`)),
+  ...(calls.some(({ attempts }) => attempts.slice(-1).some(hidesClient))
+    ? [notJudged('the clients that later calls do not reach after an accepted failure')]
+    : []),
   ...(key === undefined
     ? []
     : [

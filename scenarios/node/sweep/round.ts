@@ -80,10 +80,9 @@ interface Mark {
 export class Round {
   readonly aimed: AimedFault | null;
   readonly outage: PlannedOutage | null;
+  readonly fromMicros: number;
   /** The steps of the outage, once it has begun. */
   outageSteps: OutageSteps | null = null;
-  /** Whether the tested code opens a connection that the outage has come too early for. */
-  isTooEarly = false;
   /** Whether the outage comes after the tested code, so that it reaches that connection. */
   isPostponed = false;
   /** The most listeners that each machine has had during the round. */
@@ -115,6 +114,7 @@ export class Round {
     const aimed = fault === null || isOutage(fault) ? null : fault;
     this.run = run;
     this.later = later;
+    this.fromMicros = run.nowMicros;
     this.aimed = aimed;
     this.outage = fault !== null && isOutage(fault) ? fault : null;
     this.listeners = new ListenerCounts(run.world);
@@ -141,6 +141,10 @@ export class Round {
   /** Whether that is because no client would have felt the outage. */
   get isUnfelt(): boolean {
     return this.outageProblem === UNFELT;
+  }
+
+  get isTooEarly(): boolean {
+    return this.outageSteps?.isTooEarly === true;
   }
 
   /** The indexes of the fault's steps in the plan. */
@@ -211,7 +215,7 @@ export class Round {
       if (this.isPostponed) return undefined;
       if (isUnfelt) throw new OutageError(UNFELT);
       // On a machine without a connection, `resetTwice` hits the first.
-      this.isTooEarly = opensMore && (outage.isBefore || (outage.fault === 'resetTwice' && connections > 0));
+      steps.isTooEarly = opensMore && (outage.isBefore || (outage.fault === 'resetTwice' && connections > 0));
       return beginOutage(steps, outage, () => this.awaitClients(clock));
     };
     await (this.begun = this.noteProblem(begin()));

@@ -10,7 +10,8 @@ import type { PlannedOutage } from './outages.ts';
 import { type Round, countedFor, isOutage } from './round.ts';
 import type { PlannedFault, SweepFault, SweepPlan, Trial } from './sweepPlan.ts';
 import { bytesText } from '../../../sim/base/text/bytesText.ts';
-import { type Remark, notTried } from './remarks.ts';
+import { type Remark, notJudged, notTried } from './remarks.ts';
+import { remainingErrors, resultsOf } from './wire.ts';
 
 const PATTERNS_SHOWN = 3;
 
@@ -169,10 +170,26 @@ export const untriedTaken = (plans: readonly SweepPlan[]): readonly Remark[] => 
   return taken.length === 0 ? [] : [notTried(text)];
 };
 
-/** Names the kinds of write that come too long after the function. Each begins with a line that has its pattern. */
-export const untriedWrites = (writes: readonly string[]): readonly Remark[] => {
-  const patterns = someText(writes.map((write) => write.split('\n', 1).join()));
-  return writes.length === 0 ? [] : [notTried(`${patterns} long after the function (let the function wait for that)`)];
+/** Names the commands that follow the function, but get no fault. Each kind begins with a line that has its pattern. */
+export const untriedLater = (kinds: readonly string[], shortenedMs: number | undefined): readonly Remark[] => {
+  const patterns = someText(kinds.map((kind) => kind.split('\n', 1).join()));
+  return [
+    ...(kinds.length === 0 ? [] : [`${patterns} after the function (let the function wait for that)`]),
+    ...(shortenedMs === undefined
+      ? []
+      : [
+          `writes more than ${lengthText(shortenedMs)} after the function, since the clients send too many commands to watch`,
+        ]),
+  ].map(notTried);
+};
+
+/** Names the commands that Redis refuses even without a fault, whose errors the code has swallowed. */
+export const unjudgedRefusals = ({ own }: Round): readonly Remark[] => {
+  const refused = remainingErrors(own.flatMap((passage) => resultsOf(passage, 0))).filter(
+    ({ reply }) => !isDetour(reply),
+  );
+  const texts = refused.map(({ pattern, code }) => `${pattern} with ${code}`);
+  return texts.length === 0 ? [] : [notJudged(`commands that Redis refuses even without a fault (${someText(texts)})`)];
 };
 
 export const KILLING_FAULTS: readonly SweepFault[] = COMMAND_FAULT_NAMES.filter(killsSender);

@@ -8,12 +8,18 @@ import { groupBy } from '../../../sim/base/groupBy.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { type CommandResult, isConsuming } from './wire.ts';
 
+/** The number of connections on which a kind of command succeeds: on all machines, and on the client's own. */
+interface UsualCount {
+  readonly all: number;
+  readonly own: number;
+}
+
 export interface UsualClient {
   readonly machine: string;
   /** Stands for the client within the run that has learned it. */
   readonly connection: object;
-  /** The kinds of command that it sends, each with the number of connections on which that succeeds. */
-  readonly work: ReadonlyMap<string, number>;
+  /** The kinds of command that it sends. */
+  readonly work: ReadonlyMap<string, UsualCount>;
 }
 
 /** The kind of all commands. */
@@ -38,14 +44,17 @@ const mostAtOnce = (results: readonly CommandResult[]): number => {
   return most;
 };
 
-/** Returns for each kind of command the number of clients that it has worked for. */
+const onMachine = (kind: string, machine: string): string => `${kind}\n${machine}`;
+
+/** Returns for each kind of command the number of clients that it has worked for, in all and on each machine. */
 export const workIn = ({ groups }: World, results: readonly CommandResult[]): ReadonlyMap<string, number> => {
   // One client of a cluster has a connection to each node.
   const placeOf = ({ command: { connection } }: CommandResult): string | null =>
     groups.of(connection.server ?? '').topology.cluster === undefined ? null : connection.server;
   const byKind = new Map<string, CommandResult[]>();
   for (const result of successesIn(results))
-    for (const kind of new Set(kindsOf(result))) byKind.getOrInsertComputed(kind, () => []).push(result);
+    for (const kind of new Set(kindsOf(result).flatMap((one) => [one, onMachine(one, result.command.by)])))
+      byKind.getOrInsertComputed(kind, () => []).push(result);
   return new Map([...byKind].map(([kind, same]) => [kind, Math.max(...groupBy(same, placeOf).map(mostAtOnce))]));
 };
 
@@ -54,10 +63,16 @@ const leastOf = (works: readonly ReadonlyMap<string, number>[], kind: string): n
 
 const clientsIn = (
   results: readonly CommandResult[],
-  workOf: (own: readonly CommandResult[]) => readonly (readonly [string, number])[],
+  works: readonly ReadonlyMap<string, number>[],
+  choose: (own: readonly CommandResult[]) => readonly string[],
 ): readonly UsualClient[] =>
   groupBy(successesIn(results), ({ command }) => command.connection).flatMap((own) => {
-    const [{ by: machine, connection }, work] = [own[0].command, new Map(workOf(own))];
+    const { by: machine, connection } = own[0].command;
+    const countOf = (kind: string): UsualCount => ({
+      all: leastOf(works, kind),
+      own: leastOf(works, onMachine(kind, machine)),
+    });
+    const work = new Map(choose(own).map((kind) => [kind, countOf(kind)]));
     return work.size === 0 ? [] : { machine, connection, work };
   });
 
@@ -67,8 +82,8 @@ export const periodicClients = (
   periods: readonly (readonly CommandResult[])[],
 ): readonly UsualClient[] => {
   const works = periods.map((results) => workIn(world, results));
-  return clientsIn(periods.at(-1) ?? [], (own) =>
-    own.map(({ pattern }) => [pattern, leastOf(works, pattern)] as const).filter(([, count]) => count > 0),
+  return clientsIn(periods.at(-1) ?? [], works, (own) =>
+    own.map(({ pattern }) => pattern).filter((pattern) => leastOf(works, pattern) > 0),
   );
 };
 
@@ -80,15 +95,18 @@ export const callClients = (
 ): readonly UsualClient[] => {
   const [alone, background] = [calls.map((results) => workIn(world, results)), workIn(world, idle)];
   const together = calls.map((results) => workIn(world, [...results, ...idle]));
-  return clientsIn(calls[0] ?? [], (own) => {
+  return clientsIn(calls[0] ?? [], together, (own) => {
     const levels = [0, 1, 2].map((level) => own.map((result) => kindsOf(result)[level] as string));
     const kinds = levels.map((all) => all.filter((kind) => leastOf(alone, kind) > 0)).find(({ length }) => length > 0);
-    return (kinds ?? [])
-      .map((kind) => [kind, leastOf(together, kind)] as const)
-      .filter(([kind, count]) => count > (background.get(kind) ?? 0));
+    return (kinds ?? []).filter((kind) => leastOf(together, kind) > (background.get(kind) ?? 0));
   });
 };
 
-/** Returns the kinds of the client's commands that have worked for fewer clients than usual. */
-export const missingWork = ({ work }: UsualClient, done: ReadonlyMap<string, number>): readonly string[] =>
-  [...work].flatMap(([kind, count]) => ((done.get(kind) ?? 0) < count ? kind : []));
+/**
+ * Returns the kinds of the client's commands that have worked for fewer clients than usual. Work may move to another
+ * machine, and a machine that has done its share is not to blame.
+ */
+export const missingWork = ({ work, machine }: UsualClient, done: ReadonlyMap<string, number>): readonly string[] =>
+  [...work].flatMap(([kind, { all, own }]) =>
+    (done.get(kind) ?? 0) < all && (done.get(onMachine(kind, machine)) ?? 0) < Math.max(1, own) ? kind : [],
+  );

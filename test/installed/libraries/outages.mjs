@@ -103,7 +103,11 @@ recovers('bullmq', ALL, { cluster: ASKING_CRASH }, async (sim, connect) => {
   return roundTrip((data) => queue.add('send', data));
 });
 
-const GROUPMQ = { standalone: lostScripts('restarted'), sentinel: lostScripts('restarted', 'demoted', 'silent') };
+const IDLE_WORKER = { error: /did not (succeed again|return)/, reason: 'the worker has lost its scripts too' };
+const GROUPMQ = {
+  standalone: [...lostScripts('restarted'), IDLE_WORKER],
+  sentinel: [...lostScripts('restarted', 'demoted', 'silent'), IDLE_WORKER],
+};
 
 recovers('groupmq', ['standalone', 'sentinel'], GROUPMQ, async (sim, connect) => {
   const [handle, roundTrip] = jobs(sim);

@@ -11,6 +11,10 @@ const FAULTS_MAX = 4;
 
 const SYNTAX_ERROR = '42601';
 
+/** Matches the name that a statement defines or changes, without its schema. */
+const DEFINITION =
+  /\b(?:table|view|function|procedure|type|sequence|schema|extension)\s+(?:if\s+(?:not\s+)?exists\s+)?(?:only\s+)?(?:"?[\p{L}\p{N}_$]+"?\.)?"?([\p{L}\p{N}_$]+)/iu;
+
 export interface SqlMistake {
   /** Equal for the same error of statements that differ only in their values. */
   readonly key: string;
@@ -27,15 +31,27 @@ export class SqlLog {
 
   /**
    * Returns the statements of clients that have failed because their SQL is wrong. One that names something undefined
-   * is a probe if its machine changes the schema afterwards.
+   * is a probe if its machine afterwards creates or alters something that it names.
    */
   mistakes(redact: (text: string) => string): readonly SqlMistake[] {
     const [mistakes, migrating] = [[] as SqlMistake[], new Set<string>()];
+    const namesIn = (client: string, text: string): readonly string[] =>
+      (
+        withoutValues(text)
+          .toLowerCase()
+          .match(/[\p{L}_][\p{L}\p{N}_$]*/gu) ?? []
+      ).map((name) => `${client} ${name}`);
     for (const { client, text, end } of this.entries.map(({ sql }) => sql).toReversed()) {
       if (client === null || text === null) continue;
       const [tag, code] = end?.result?.split(' ') ?? [];
-      if (tag === 'CREATE' || tag === 'ALTER') migrating.add(client);
-      if (tag !== 'ERROR' || !SQL_MISTAKES.has(code) || (code !== SYNTAX_ERROR && migrating.has(client))) continue;
+      const [, defined] = DEFINITION.exec(tag === 'CREATE' || tag === 'ALTER' ? text : '') ?? [];
+      if (defined !== undefined) migrating.add(`${client} ${defined.toLowerCase()}`);
+      if (
+        tag !== 'ERROR' ||
+        !SQL_MISTAKES.has(code) ||
+        (code !== SYNTAX_ERROR && namesIn(client, text).some((name) => migrating.has(name)))
+      )
+        continue;
       const sql = redact(withoutValues(text));
       const problem = `'${client}' sent SQL with ${SQL_MISTAKES.get(code)} (${code})`;
       mistakes.push({ key: `${code} ${sql.replace(/\d+/g, '')}`, problem, sql: shortSql(sql) });

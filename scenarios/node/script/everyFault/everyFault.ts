@@ -14,7 +14,7 @@ import {
   type Trial,
   planSweep,
 } from '../../sweep/sweepPlan.ts';
-import { KILLING_FAULTS, counted, listText, untriedTaken } from '../../sweep/sweepText.ts';
+import { KILLING_FAULTS, counted, listText, someText, untriedTaken } from '../../sweep/sweepText.ts';
 import { callPath } from '../../errors/callPath.ts';
 import { framesOf, withFrames } from '../../errors/callSites.ts';
 import type { CommandOrigins } from '../body/commandOrigins.ts';
@@ -44,7 +44,7 @@ import {
   shapeOf,
   writeOf,
 } from '../../sweep/laterWork.ts';
-import { notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
+import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
 import type { Started } from '../../sweep/recoveryJudge.ts';
 import { resultsOf } from '../../sweep/wire.ts';
 
@@ -92,8 +92,9 @@ export interface SweptCall {
   readonly armedLater: ReadonlySet<string>;
   /** The traffic from the call to the end of the body. */
   readonly peak: UsualTraffic;
-  /** The kinds of write that have come too long after the function to be tried. It grows until the end of the body. */
-  readonly untriedWrites: ReadonlySet<string>;
+  readonly later: LaterWork;
+  /** The kinds of command that follow the function, but are not tried. It grows until the end of the body. */
+  readonly untriedLater: ReadonlySet<string>;
 }
 
 /** How long a function may take after an outage, beyond twice its usual time. */
@@ -138,6 +139,17 @@ const observed = <Result extends object>(
 
 const dryResult = ({ from, reason }: Skip, index: number): PromiseSettledResult<unknown> =>
   reason !== undefined && index === from ? { status: 'rejected', reason } : { status: 'fulfilled', value: undefined };
+
+/** Names the commands that an outage after the body cannot reach, because later calls do not send them. */
+const untriedLate = ({ call: { round, index }, fault }: SweepTarget, { calls }: UsualRecovery): readonly Remark[] => {
+  const repeated = new Set(calls.get(index)?.clients.flatMap(({ work }) => [...work.keys()]));
+  const patterns = round.own
+    .flatMap((passage) => resultsOf(passage, 0))
+    .filter(({ command, code }) => code === null && command.connection.openedAt >= round.fromMicros)
+    .flatMap(({ pattern }) => (repeated.has(pattern) || repeated.has(pattern.split(' ', 1).join()) ? [] : pattern));
+  const text = `${fault.fault} at ${someText(patterns)}, which later calls do not send (connect the client before the call)`;
+  return patterns.length === 0 ? [] : [notTried(text)];
+};
 
 export class EveryFault {
   /** The finished calls of a run without a fault. */
@@ -276,6 +288,7 @@ export class EveryFault {
         await finishFault(clock);
         if (round.isPostponed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
         await round.catchUp(clock);
+        if (round.isPostponed && round.whyVoid === null) afterBody.remarks.push(...untriedLate(target, baseline));
         this.whyVoid = round.whyVoid;
         return this.whyVoid === null;
       },
@@ -353,7 +366,8 @@ export class EveryFault {
         origins,
         peak,
         armedLater,
-        untriedWrites: this.watchWrites(later),
+        later,
+        untriedLater: this.watchWrites(later, caller),
       };
       const { tookMs } = repeated;
       this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
@@ -415,13 +429,14 @@ export class EveryFault {
     return never();
   }
 
-  /** Returns the writes that the hold has seen too late, and adds those that programs make after its length. */
-  private watchWrites({ untried, background }: LaterWork): ReadonlySet<string> {
+  /** Returns the writes that the hold has seen too late, and adds those that other machines make after its length. */
+  private watchWrites({ untried, background }: LaterWork, caller: ScriptProcess): ReadonlySet<string> {
     const [writes, { world, nowMicros }] = [new Set(untried), this.loop.run];
     world.applications.traps.observers.add((passage) => {
       const isLate =
         world.kernel.now > nowMicros + HOLD_MS * MICROS_PER_MS && !this.harness.hasResumed && !this.isRunning;
-      const write = isLate && this.programs.runsOn(passage.machine) ? writeOf(world, passage) : null;
+      const write =
+        isLate && ![BODY_MACHINE, caller.simulated.name].includes(passage.machine) ? writeOf(world, passage) : null;
       if (write !== null && !background.has(shapeOf(passage))) writes.add(write);
     });
     return writes;

@@ -11,7 +11,8 @@ import {
   untriedKinds,
   untriedRepeats,
   untriedTaken,
-  untriedWrites,
+  unjudgedRefusals,
+  untriedLater,
 } from '../../sweep/sweepText.ts';
 import { shortened, summaryOf } from '../../errors/failureText.ts';
 import { type ScriptResult, type ScriptSetup, invariantFailure, runScript } from '../run/runScript.ts';
@@ -119,11 +120,13 @@ export class Sweeps {
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
-    this.note([
-      ...remarks,
-      ...untriedWrites(clean.sweep.calls.flatMap((call) => [...call.untriedWrites].map(clean.redact))),
-    ]);
-    for (const call of clean.sweep.calls) this.accepted.add(call);
+    this.note(remarks);
+    for (const call of clean.sweep.calls) {
+      const own = [...untriedLater([...call.untriedLater], call.later.shortenedMs), ...unjudgedRefusals(call.round)];
+      this.note(own.map((remark) => ({ ...remark, text: clean.redact(remark.text) })));
+      this.accepted.add(call);
+    }
+    this.note(clean.sqlProbes.map((sql) => notJudged(`SQL that fails even without a fault (${sql})`)));
     const [tried, excused] = [[] as Trial[], new Set<Trial>()];
     const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
     const elsewhere = targets.flatMap(({ fault }, index) => (isInShard(index) ? [] : [fault]));

@@ -22,6 +22,7 @@ const sqlProbes = new WeakMap<ScriptSetup, ReadonlySet<string>>();
 export class Mistakes {
   /** The failure for the first missing command, also after the body. It takes precedence over any other. */
   missingCommand: ScriptFailure | null = null;
+  sqlProbes: readonly string[] = [];
   readonly #setup: ScriptSetup;
   readonly #redact: (text: string) => string;
 
@@ -43,6 +44,7 @@ export class Mistakes {
   judgeSql(log: SqlLog, rerun: Rerun | undefined): ScriptFailure | null {
     const mistakes = log.mistakes(this.#redact);
     if (rerun?.target === undefined) sqlProbes.set(this.#setup, new Set(mistakes.map(({ key }) => key)));
+    this.sqlProbes = mistakes.slice(0, 1).map(({ sql }) => sql);
     const mistake = mistakes.find(({ key }) => sqlProbes.get(this.#setup)?.has(key) !== true);
     if (mistake === undefined || rerun?.target === undefined) return null;
     const error = new ScenarioError(`${mistake.problem}, which is no answer to a fault: ${mistake.sql}`);

@@ -117,6 +117,8 @@ export interface ScriptResult {
   readonly log: ProgramLog;
   readonly sql: SqlLog;
   readonly sqlGaps: SqlGaps;
+  /** The wrong SQL of a run without a fault, which is taken to be a probe. */
+  readonly sqlProbes: readonly string[];
   readonly world: World;
   /** Removes the secrets of the run from a text. */
   readonly redact: (text: string) => string;
@@ -316,6 +318,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
     log: programs.log,
     sql: databases.log,
     sqlGaps: body?.sqlGaps ?? databases.gaps,
+    sqlProbes: mistakes.sqlProbes,
     redact: (text) => redactor.text(text),
   };
 };
