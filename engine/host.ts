@@ -298,6 +298,8 @@ export interface Host {
   readonly tls: HostTls | null;
   /** The cost model for placeholder data. Present only in a simulation with a declared dataset size. */
   readonly ballast?: Ballast | undefined;
+  /** How much longer the first load takes, as if the dataset were large. Present only in a simulation. */
+  readonly extraLoadMs?: number;
   readonly files: Files;
   readonly scripts: Scripts;
   startChild(chunks: Iterator<Bytes, void>, target: ChildTarget, done: (result: ChildResult) => void): Child;

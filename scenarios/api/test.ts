@@ -39,6 +39,7 @@ import { PATTERNS } from './app.ts';
 export { type PostgresOptions, postgres } from '../node/script/database/postgres.ts';
 export type { Settings } from '../authoring/settings.ts';
 export type { CommandFault } from '../../sim/base/text/stepKindName.ts';
+export type { OutageRow };
 export type { Outage } from '../node/sweep/outages.ts';
 export type { AcceptedFailure, EveryFaultOptions, SweepFault } from '../node/sweep/sweepPlan.ts';
 export type { SimulateError, TestFailure } from '../node/script/failures/failureData.ts';
@@ -58,6 +59,7 @@ export type {
   TypedStep,
 } from '../node/script/body/simulation.ts';
 import { FailureKinds } from '../node/script/failures/failureKind.ts';
+import type { OutageRow } from '../../sim/model/results/testActions.ts';
 
 /** Options for `simulate`. */
 export interface SimulateOptions extends BinaryOptions {
@@ -95,6 +97,8 @@ export interface SimulateOptions extends BinaryOptions {
   readonly shared?: readonly string[];
   /** The directory for the recordings of failures, or null for none. Default: `faultline-failures`. */
   readonly saveTo?: FilePath | null;
+  /** Receives the table of outages of `sim.everyFault` after each seed's sweep, whether that has passed or not. */
+  readonly onOutages?: (rows: readonly OutageRow[], seed: number) => void;
   /** Names of bugs to inject into the engine, to see whether the test detects them. */
   readonly bugs?: readonly string[];
 }
@@ -123,6 +127,7 @@ const OPTIONS: FieldDescriptions<SimulateOptions> = {
   progress: PATTERNS,
   shared: listOf(FREE_TEXT),
   saveTo: predicateField('a path or null', (value) => value === null || isPath(value)),
+  onOutages: FUNCTION,
   bugs: CUSTOM_CODE.bugs,
 };
 
@@ -172,7 +177,11 @@ const setupOf = (options: SimulateOptions, body: FailureSetup['body']): FailureS
   };
 };
 
-const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<void> => {
+const runSeeds = async (
+  setup: FailureSetup,
+  selection: RunSelection,
+  { onOutages }: SimulateOptions,
+): Promise<void> => {
   await awaitRealConnections();
   setup.files?.remove(selection.replaces);
   let sqlGaps = NO_GAPS;
@@ -191,6 +200,7 @@ const runSeeds = async (setup: FailureSetup, selection: RunSelection): Promise<v
     ended(result);
     const failures = new FailureKinds(setup);
     await sweeps.run(result, ended, failures);
+    if (result.sweep.hasBegun) onOutages?.(sweeps.outages, seed);
     if (failures.size > 0) throw await explainSweep(setup, sweeps, failures.all, result);
     passedSeed ??= seed;
   }
@@ -225,7 +235,7 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   const selection = selectRuns(options.seeds ?? 1);
   const setup = setupOf(options, body);
   await setup.runner
-    .during(() => runSeeds(setup, selection))
+    .during(() => runSeeds(setup, selection, options))
     .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)));
 };
 

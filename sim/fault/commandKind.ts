@@ -12,14 +12,15 @@ import type { PlanEntry } from '../model/scenario.ts';
 import { text, whole } from '../base/schema/parameters.ts';
 import { unknownName } from '../base/text/nearest.ts';
 import { phrase } from '../base/text/phrase.ts';
-import type { CommandFault, FaultName } from '../base/text/stepKindName.ts';
+import type { CommandFault, StepKindName } from '../base/text/stepKindName.ts';
 import type { Kernel } from '../base/time/kernel.ts';
 import { KIND } from '../base/time/kinds.ts';
 import { ClosureEvent } from '../base/time/simEvent.ts';
 import type { CaughtCommand, FaultDependencies } from './faultDependencies.ts';
-import { type ExecutedStep, type KindRow, fault, textOf } from './injection.ts';
+import { type ExecutedStep, type KindRow, type OutcomeReporter, fault, textOf } from './injection.ts';
 import { keepDown, keepPaused } from './outages.ts';
 import { PlanError } from './planError.ts';
+import { fillServer } from './fullServer.ts';
 
 export const AT_COMMAND = 'atCommand';
 
@@ -31,15 +32,15 @@ const POLL_MS = 100;
 const NTH_MAX = 1_000_000;
 
 interface CommandFaultRow {
-  /** The fault that has the same effect when it begins at a time. */
-  readonly like: FaultName;
+  /** The step that has the same effect when it begins at a time. */
+  readonly like: StepKindName;
   /** Whether the fault picks its command when that is sent, or when its reply arrives. */
   readonly side: 'request' | 'reply';
   /** Whether the fault takes a duration. */
   readonly lasts: boolean;
   /** What the fault does to the process that sends the command, if anything. */
   readonly toSender?: 'pause' | 'kill';
-  strike(deps: FaultDependencies, caught: CaughtCommand): Omit<ExecutedStep, 'outcome'>;
+  strike(deps: FaultDependencies, caught: CaughtCommand, report: OutcomeReporter): Omit<ExecutedStep, 'outcome'>;
 }
 
 /** Calls `call` after a simulated delay, as an event of the plan. */
@@ -85,6 +86,11 @@ const losePrimary: CommandFaultRow['strike'] = (deps, { server, sender, replicas
   return { ...outage, targets: [primary.name], undo, scheduleEnd: awaitPromotion, outlastsPlan: true };
 };
 
+const fill: CommandFaultRow['strike'] = (deps, { server, sender, release }, report) => {
+  const process = server ?? sender;
+  return { targets: [process.name], reach: { processes: [process] }, undo: fillServer(deps, process, report, release) };
+};
+
 /** The faults at a command, in the order in which a sweep tries them. */
 export const COMMAND_FAULTS: Readonly<Record<CommandFault, CommandFaultRow>> = {
   requestLost: { like: 'reset', side: 'request', lasts: false, strike: resetConnection },
@@ -105,6 +111,7 @@ export const COMMAND_FAULTS: Readonly<Record<CommandFault, CommandFaultRow>> = {
   killed: { like: 'kill', side: 'reply', lasts: false, toSender: 'kill', strike: killSender },
   killedBefore: { like: 'kill', side: 'request', lasts: false, toSender: 'kill', strike: killSender },
   primaryLost: { like: 'kill', side: 'request', lasts: false, strike: losePrimary },
+  full: { like: 'command', side: 'request', lasts: true, strike: fill },
 };
 
 export const COMMAND_FAULT_NAMES = Object.keys(COMMAND_FAULTS) as readonly CommandFault[];
@@ -121,7 +128,7 @@ export const effectiveKindOf = (entry: PlanEntry): string => {
   return name === null ? entry.do : COMMAND_FAULTS[name].like;
 };
 
-const strike: KindRow['strike'] = (deps, entry, _report, caught) => {
+const strike: KindRow['strike'] = (deps, entry, report, caught) => {
   const name = commandFaultOf(entry);
   if (name === null || caught === undefined) return null;
   const { label: command, isMessage, sender, server } = caught;
@@ -131,7 +138,7 @@ const strike: KindRow['strike'] = (deps, entry, _report, caught) => {
   const values = { command, reply, sender: sender.name, server: server?.name ?? '' };
   return {
     ...(row.lasts && { scheduleEnd: (end) => callAfter(deps.kernel, LENGTH_MS, end) }),
-    ...row.strike(deps, caught),
+    ...row.strike(deps, caught, report),
     outcome: phrase(`strike.at.${name}`, values),
   };
 };
@@ -148,7 +155,7 @@ const check = (entry: PlanEntry): void => {
       said`client libraries send ${command.toUpperCase()} themselves, so no fault begins at it; name a command that reads or writes data`,
     );
   if (entry.forMs !== undefined && !COMMAND_FAULTS[name].lasts)
-    throw new PlanError(said`${name} has no duration; only delayed and paused take forMs`);
+    throw new PlanError(said`${name} has no duration; only delayed, paused and full take forMs`);
 };
 
 const checkIn = ({ commands: { senders, failsOver } }: FaultDependencies, entry: PlanEntry): void => {

@@ -42,13 +42,16 @@ export const GRACE_MS = 10_000;
 const terminate: KindRow['strike'] = (deps, entry, report) => {
   const ends: Wording[] = [];
   return combineStrikes(
-    resolveProcesses(deps, entry.target as string).map((process) => ({
-      targets: [process.name],
-      ...terminateOne(deps, process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
-        ends.push(end);
-        report(joinMessages(ends));
-      }),
-    })),
+    resolveProcesses(deps, entry.target as string).map((process) => {
+      process.nextLoadMs = numberOf(entry, 'loadMs', 0);
+      return {
+        targets: [process.name],
+        ...terminateOne(deps, process, numberOf(entry, 'graceMs', process.graceMs ?? GRACE_MS), (end) => {
+          ends.push(end);
+          report(joinMessages(ends));
+        }),
+      };
+    }),
   );
 };
 
@@ -189,7 +192,13 @@ export const CONTAINER_KINDS: readonly KindRow[] = [
   fault('terminate', terminate, {
     says: 'Sends SIGTERM, then SIGKILL after graceMs, like docker stop or a rolling update. A new process starts after forMs.',
     label: 'Terminate the process (SIGTERM)',
-    may: { graceMs: milliseconds('grace period before SIGKILL (default: its own, or 10000)', GRACE_MS) },
+    may: {
+      graceMs: milliseconds('grace period before SIGKILL (default: its own, or 10000)', GRACE_MS),
+      loadMs: milliseconds(
+        'extra time for which the new process loads its data and replies LOADING; a real binary ignores it',
+        0,
+      ),
+    },
   }),
   action('upgrade', upgrade, {
     says: 'Upgrades or downgrades the container to another version of Redis or Valkey. The data is kept only if it is on a volume.',

@@ -113,6 +113,7 @@ const EFFECTS: Readonly<Record<StepKindName, EffectKind | ((entry: PlanEntry) =>
   reset: 'resets',
   atCommand: (entry) => {
     const kind = commandFaultOf(entry) === null ? 'reset' : effectiveKindOf(entry);
+    if (kind === 'command') return { does: 'orders' };
     return kind === 'clog' ? { does: 'delays' } : effectOf({ ...entry, do: kind });
   },
   silentNames: 'failsNames',

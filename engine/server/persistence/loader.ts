@@ -37,6 +37,7 @@ export const IGNORE_PROGRESS = (): void => {};
 export class Loader {
   private readonly host: Host;
   private readonly keyspace: Keyspace;
+  private extraMs: number;
   private readonly settings: Settings;
   private readonly state: ServerState;
   private readonly bugs: AofBugs;
@@ -47,6 +48,7 @@ export class Loader {
     this.bugs = bugs;
     this.host = host;
     this.keyspace = keyspace;
+    this.extraMs = host.extraLoadMs ?? 0;
     this.settings = settings;
     this.state = state;
   }
@@ -187,7 +189,8 @@ export class Loader {
       }
       if (next.done === true) {
         const result = next.value;
-        const waitMs = pace === 'at once' ? 0 : this.beginBallast(logBytes(result));
+        const waitMs = pace === 'at once' ? 0 : this.beginBallast(logBytes(result)) + this.extraMs;
+        this.extraMs = 0;
         waitFor(host, waitMs, this.progress, () => {
           state.loading = false;
           done({ result });

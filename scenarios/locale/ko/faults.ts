@@ -84,6 +84,8 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'the new address': '새 주소',
   'Sends SIGTERM, then SIGKILL after graceMs, like docker stop or a rolling update. A new process starts after forMs.':
     'docker stop이나 롤링 업데이트처럼 프로세스가 SIGTERM을 받고, graceMs 뒤에도 남아 있으면 SIGKILL을 받습니다. forMs 뒤에 새 프로세스가 시작합니다.',
+  'extra time for which the new process loads its data and replies LOADING; a real binary ignores it':
+    '새 프로세스가 데이터를 읽으며 LOADING으로 응답하는 추가 시간. 실제 바이너리는 이 값을 무시합니다',
   'grace period before SIGKILL (default: its own, or 10000)':
     '끝낼 때까지 기다리는 시간. 없으면 컨테이너의 유예 시간이나 10000',
   'Upgrades or downgrades the container to another version of Redis or Valkey. The data is kept only if it is on a volume.':

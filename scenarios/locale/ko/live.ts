@@ -6,8 +6,8 @@ export const liveKorean: Readonly<Record<string, string>> = {
   'machine of an application': '애플리케이션의 서버',
   'client libraries send {0} themselves, so no fault begins at it; name a command that reads or writes data':
     '{0:은} 클라이언트 라이브러리가 스스로 보내므로 장애를 걸 수 없습니다. 데이터를 읽거나 쓰는 명령을 지정하세요',
-  '{0} has no duration; only delayed and paused take forMs':
-    '{0}에는 지속 시간이 없습니다. forMs는 delayed와 paused에만 쓸 수 있습니다',
+  '{0} has no duration; only delayed, paused and full take forMs':
+    '{0}에는 지속 시간이 없습니다. forMs는 delayed, paused, full에만 쓸 수 있습니다',
   "'atCommand' needs an application: it does not apply to the built-in clients":
     "'atCommand'에는 애플리케이션이 필요합니다. 내장 클라이언트에는 적용되지 않습니다",
   'primaryLost needs a deployment that fails over, such as sentinel, cluster or managed':
@@ -18,6 +18,7 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '{0}번 장애가 없습니다. 번호 없는 라운드로 시작하세요',
   'the options of a sweep belong to the first round, which has neither number nor warmUp':
     '스윕의 옵션은 number와 warmUp이 없는 첫 라운드에만 쓸 수 있습니다',
+  'give the fault, or the error of a failed recovery': 'fault를 지정하거나, 실패한 복구의 error를 지정하세요',
   '{0} is an outage, which begins at no command; remove at':
     '{0:은} 특정 명령에서 시작하지 않는 중단입니다. at을 지우세요',
   'no round of a sweep has ended since the last check': '마지막 검사 이후에 끝난 라운드가 없습니다',

@@ -181,6 +181,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'strike.at.paused': '{reply} 도착 시 일시 정지',
   'strike.at.killed': '{reply} 도착 전에 강제 종료',
   'strike.at.killedBefore': '{command} 전송 직전에 강제 종료',
+  'strike.at.full': '{command} 직전에 메모리 부족',
   'strike.at.primaryLost': '{reply} 직후, 복제 전에 강제 종료',
   'strike.namesSilent': '응답하지 않음',
   'strike.namesSlow': '느려짐',

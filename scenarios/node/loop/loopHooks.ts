@@ -32,7 +32,7 @@ export interface TrafficHooks {
   /** A client's method is about to queue commands. The class `Own` gives the caller's stack. */
   queued(machine: string, method: string, args: readonly unknown[], Own?: ErrorConstructor): void;
   /** That method has returned a promise. `command` is its first argument. */
-  called(promise: unknown, command: unknown): void;
+  called(promise: unknown, command: unknown, client: object): void;
   /** An attempt to connect to a server has ended. */
   attempted(isOpen: boolean): void;
   /** A request of `node:http` is being created. */

@@ -20,11 +20,13 @@ export type AcceptMatch = 'accepted' | 'refused' | 'otherError' | 'unlisted';
 interface Failure {
   readonly error: unknown;
   readonly isRecovery?: true;
+  /** Whether it is what a caller has got during the fault. */
+  readonly isOfCaller?: boolean;
 }
 
 /** A call that has the option `accept`, in the run without a fault. */
 interface AcceptingCall {
-  readonly accept: readonly AcceptedFailure[];
+  readonly options: { readonly accept?: readonly AcceptedFailure[] };
   /** An error whose stack leads to the call. */
   readonly origin: Error;
 }
@@ -54,10 +56,10 @@ const STALE_REASONS = {
 /** A failed recovery is a second way to fail, which an entry must name. */
 const matchesError = (
   { fault, error: wanted }: AcceptedFailure,
-  { error, isRecovery }: Failure,
+  { error, isRecovery, isOfCaller }: Failure,
   run: Redacting,
 ): boolean => {
-  if (wanted === undefined) return isRecovery !== true;
+  if (wanted === undefined) return isRecovery !== true || isOfCaller === true;
   if (fault === undefined && isRecovery !== true) return false;
   return matchesMessage(wanted, failureText(error, run)) || matchesMessage(wanted, ownMessageOf(error));
 };
@@ -76,7 +78,7 @@ export class AcceptedFailures {
 
   /** Notes the entries of a call in a run without a fault. */
   add(call: AcceptingCall): void {
-    const uses = call.accept.map((entry) => {
+    const uses = (call.options.accept ?? []).map((entry) => {
       const key = `${callPath(call.origin).join()} ${entryText(entry)}`;
       const use = this.uses.get(key) ?? { entry, origin: call.origin, state: 'untried' };
       this.uses.set(key, use);

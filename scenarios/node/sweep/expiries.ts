@@ -21,10 +21,12 @@ const inDatabases = (line: string, action: string): string =>
 export const forEachKey = (action: string): string =>
   inDatabases('keys=%d+,expires=[1-9]', `local t=r('PTTL',k) ${action}`);
 
-/** The same for each field `f` of each hash. */
+/** Returns a script that runs `action` with each key `k`. */
+export const forEveryKey = (action: string): string => inDatabases('', action);
+
+/** The same for each field `f` of each hash, and its time to live `t`. */
 export const forEachField = (action: string): string =>
-  inDatabases(
-    '',
+  forEveryKey(
     `if r('TYPE',k).ok=='hash' then for _,f in ipairs(r('HKEYS',k)) do local t=r('HPTTL',k,'FIELDS',1,f)[1] ${action} end end`,
   );
 

@@ -74,6 +74,8 @@ export const commandStep = (...argv: readonly string[]): Omit<Step, 'target'> =>
 export class OutageSteps {
   /** Whether the tested code opens a connection that the outage has come too early for. */
   isTooEarly = false;
+  /** When the outage was found to be over. */
+  endedMs: number | null = null;
   /** The code that repeats the steps so far. */
   readonly lines: CodeLine[];
   /** The indexes of the plan's steps that are the outage itself, and of those that only prepare it or clean up. */

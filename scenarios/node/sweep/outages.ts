@@ -6,14 +6,39 @@ import { isHealthy } from '../../../sim/run/live/liveState.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { GroupView } from '../../../sim/verify/views/groupViews.ts';
 import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
-import { extendExpiries, freezeExpiries } from './expiries.ts';
+import { extendExpiries, freezeExpiries, primariesOf } from './expiries.ts';
 import { type CodeLine, OutageError, type OutageSteps, commandStep, sleepLine, waitLine } from './outageSteps.ts';
 import { primaryOf } from './planOutages.ts';
 
 /** A fault of a whole group of servers, which `sim.everyFault` tries once or twice. */
-export type Outage = 'restarted' | 'resetTwice' | 'demoted' | 'silent' | 'resharded';
+export type Outage =
+  | 'restarted'
+  | 'resetTwice'
+  | 'demoted'
+  | 'silent'
+  | 'resharded'
+  | 'down'
+  | 'frozen'
+  | 'emptied'
+  | 'downAtStart';
 
-export const OUTAGE_NAMES: readonly Outage[] = ['restarted', 'resetTwice', 'demoted', 'silent', 'resharded'];
+/** The outages that would disturb a test's assertions. Where the function can be called again, they follow those. */
+const AFTER_BODY: readonly Outage[] = ['down', 'frozen', 'emptied', 'downAtStart'];
+
+export const OUTAGE_NAMES: readonly Outage[] = [
+  'restarted',
+  'resetTwice',
+  'demoted',
+  'silent',
+  'resharded',
+  ...AFTER_BODY,
+];
+
+export const comesAfterBody = ({ fault }: { readonly fault: string }): boolean =>
+  AFTER_BODY.some((one) => one === fault);
+
+/** Whether the outage tests how long a caller waits. */
+export const isAway = ({ fault }: { readonly fault: string }): boolean => fault === 'down' || fault === 'frozen';
 
 /** One outage of the group that a function uses. */
 export interface PlannedOutage {
@@ -26,8 +51,10 @@ export interface PlannedOutage {
   readonly shard?: string;
   /** The first key that the function has used there. */
   readonly key: Bytes | null;
-  /** The length of a restart. */
+  /** How long the servers are away. Without it, `down` and `frozen` last until the tested code has ended. */
   readonly forMs?: number;
+  /** The machines whose programs `downAtStart` starts again. */
+  readonly programs?: readonly string[];
   /** Whether the outage is over before the function begins. */
   readonly isBefore: boolean;
   /** The number of connections to the group that the clients had after the function, without a fault. */
@@ -42,6 +69,9 @@ export const SPARE_NODE = 'spare';
 /** How long a lost primary may stay unreplaced before the deployment is found not to fail over. */
 export const FAILOVER_MS_MAX = 180_000;
 export const UNREPLACED = 'the deployment did not fail over within 180 s';
+/** How long a server replies LOADING after a restart. */
+const LOADING_MS = 3000;
+const EMPTY_RESTART_MS = 1000;
 const READY_MS_MAX = 5000;
 /** The set-up's last writes reach the replicas within this time. */
 const REPLICATION_MS = 50;
@@ -69,22 +99,80 @@ const replicasOf = (world: World, primary: string): readonly [NodeView, ...NodeV
   return [first, ...others];
 };
 
-const restarted: OutageScript = async (steps, { forMs = 0, isBefore }, group) => {
-  const names = runningNames(group);
-  const forgetful = group.topology.processes.find(
-    ({ kind, persistentData, dataDirectory }) => kind === 'redis' && !persistentData && dataDirectory?.isLostAtRestart,
-  );
-  if (forgetful !== undefined) throw new OutageError(`${forgetful.name} cannot keep its data`);
-  // With a save point, Redis saves when it is terminated.
-  await steps.perform(commandStep('CONFIG', 'SET', 'save', '3600 1'), names, 'chores');
-  if (!isBefore) await extendExpiries(steps, forMs);
-  steps.inject({ do: 'terminate', forMs }, names);
-  const endMs = steps.nowMs + forMs;
-  await steps.sleep(STOPPING_MS);
+/** Returns a function that waits until the servers are back. Without a length, it brings them back itself. */
+const awaitingReturn = (
+  steps: OutageSteps,
+  names: readonly string[],
+  forMs: number | undefined,
+): (() => Promise<void>) => {
+  const endMs = steps.nowMs + (forMs ?? 0);
   return async () => {
+    if (forMs === undefined) steps.inject({ do: 'repair' }, names, 'chores');
     if (steps.nowMs < endMs) await steps.sleep(Math.ceil(endMs - steps.nowMs));
     await steps.healthy();
   };
+};
+
+/** Stops the data nodes cleanly, so that they return with what they have. */
+const stop = async (
+  steps: OutageSteps,
+  group: GroupView,
+  forMs: number | undefined,
+  loadMs = 0,
+): ReturnType<OutageScript> => {
+  const names = runningNames(group);
+  // With a save point, Redis saves when it is terminated.
+  await steps.perform(commandStep('CONFIG', 'SET', 'save', '3600 1'), names, 'chores');
+  steps.inject(
+    { do: 'terminate', ...(forMs !== undefined && { forMs }), ...(loadMs > 0 && { with: { loadMs } }) },
+    names,
+  );
+  const end = awaitingReturn(steps, names, forMs && forMs + loadMs);
+  await steps.sleep(STOPPING_MS);
+  return end;
+};
+
+const checkKeepsData = ({ topology }: GroupView): void => {
+  const forgetful = topology.processes.find(
+    ({ kind, persistentData, dataDirectory }) => kind === 'redis' && !persistentData && dataDirectory?.isLostAtRestart,
+  );
+  if (forgetful !== undefined) throw new OutageError(`${forgetful.name} cannot keep its data`);
+};
+
+const restarted: OutageScript = async (steps, { forMs = 0, isBefore }, group) => {
+  const loadMs = Math.min(LOADING_MS, forMs);
+  checkKeepsData(group);
+  if (!isBefore) await extendExpiries(steps, forMs + loadMs);
+  return stop(steps, group, forMs, loadMs);
+};
+
+const down: OutageScript = (steps, { forMs }, group) => {
+  checkKeepsData(group);
+  return stop(steps, group, forMs);
+};
+
+const frozen: OutageScript = async (steps, { forMs }, group) => {
+  const names = runningNames(group);
+  steps.inject({ do: 'pause', ...(forMs !== undefined && { forMs }) }, names);
+  return awaitingReturn(steps, names, forMs);
+};
+
+/** The files of a deployment that persists must be empty too, so the data is deleted before the restart. */
+const emptied: OutageScript = async (steps, _, group) => {
+  const primaries = primariesOf(steps.world).filter((name) => runningNames(group).includes(name));
+  await steps.perform(commandStep('FLUSHALL'), primaries);
+  // Redis 6 has no functions, and refuses this.
+  for (const name of primaries) await steps.ask(name, 'FUNCTION', 'FLUSH');
+  return stop(steps, group, EMPTY_RESTART_MS);
+};
+
+const downAtStart: OutageScript = async (steps, outage, group) => {
+  const { programs = [] } = outage;
+  checkKeepsData(group);
+  steps.inject({ do: 'kill' }, programs);
+  const end = await stop(steps, group, outage.forMs);
+  steps.inject({ do: 'start' }, programs);
+  return end;
 };
 
 const resetTwice: OutageScript = async (steps, _, group) => {
@@ -193,7 +281,17 @@ const resharded: OutageScript = async (steps, { key }) => {
   return moved;
 };
 
-const SCRIPTS: Readonly<Record<Outage, OutageScript>> = { restarted, resetTwice, demoted, silent, resharded };
+const SCRIPTS: Readonly<Record<Outage, OutageScript>> = {
+  restarted,
+  resetTwice,
+  demoted,
+  silent,
+  resharded,
+  down,
+  frozen,
+  emptied,
+  downAtStart,
+};
 
 /** Waits until the deployment is ready for an outage. Rejects with `OutageError`. */
 export const awaitReady = async (steps: OutageSteps): Promise<void> => {
@@ -212,11 +310,15 @@ export const beginOutage = async (
 ): Promise<() => Promise<void>> => {
   const { world } = steps;
   const begin = (): ReturnType<OutageScript> => SCRIPTS[outage.fault](steps, outage, world.groups.of(outage.primary));
-  if (!outage.isBefore) return begin();
-  const thaw = await freezeExpiries(steps);
-  const end = await begin();
+  const thaw = outage.isBefore || comesAfterBody(outage) ? await freezeExpiries(steps) : null;
+  const finish = await begin();
+  const end = async (): Promise<void> => {
+    await finish();
+    steps.endedMs = steps.nowMs;
+    if (outage.isBefore) await awaitClients();
+    await thaw?.();
+  };
+  if (!outage.isBefore) return end;
   await end();
-  await awaitClients();
-  await thaw();
   return async () => {};
 };

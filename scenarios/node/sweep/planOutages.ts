@@ -1,8 +1,6 @@
 /** Lists the outages that apply to each group of servers that a round without a fault has used. */
 import { groupBy } from '../../../sim/base/groupBy.ts';
-import { directiveOf } from '../../../sim/model/topology/topology.ts';
 import type { World } from '../../../sim/run/world.ts';
-import { isShape } from '../../authoring/shapes.ts';
 import type { Outage, PlannedOutage } from './outages.ts';
 import type { Round } from './round.ts';
 import { liveConnections } from './wire.ts';
@@ -16,6 +14,8 @@ const SHORT_RESTART_MS = 8000;
  * the commands that wait so long.
  */
 const LONG_RESTART_MS = 120_000;
+/** The length of `down`, `frozen` and `downAtStart`. */
+const AWAY_MS = 120_000;
 
 /** Returns the server if it is a primary, and otherwise the primary that it follows. */
 export const primaryOf = ({ views, observers }: World, server: string): string => {
@@ -31,13 +31,23 @@ export const connectionsTo = (world: World, server: string): number =>
 const firstsBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] =>
   groupBy(items, keyOf).map(([first]) => first);
 
-export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => {
+/** `isProgram` says whether a machine runs a program that can be started again. */
+export const planOutages = (
+  { world, own }: Round,
+  isProgram: (machine: string) => boolean,
+): readonly PlannedOutage[] => {
   const uses = own.flatMap(({ command, subjects }) => {
     const view = world.views.find(({ name }) => name === command?.connection.server);
     if (view === undefined) return [];
     const keyed = subjects.find(({ name, keys }) => !/^(?:publish|subscribe|script)$/.test(name) && keys.length > 0);
     const [key = null, pattern] = [keyed?.keys[0], keyed && patternFor(keyed)];
-    return { key, pattern, connection: command?.connection, primary: primaryOf(world, view.name) };
+    return {
+      key,
+      pattern,
+      connection: command?.connection,
+      machine: command?.by ?? '',
+      primary: primaryOf(world, view.name),
+    };
   });
   const groups = groupBy(uses, ({ primary }) => world.groups.of(primary));
   return groups.flatMap((same): readonly PlannedOutage[] => {
@@ -61,6 +71,14 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
         group: groups.length > 1 ? group.name : null,
         ...(places.length > 1 && { shard: primary }),
       }));
+    const connected = world.applications.runs.filter(({ traffic }) =>
+      traffic.openConnections().some(({ server }) => server !== null && world.groups.of(server) === group),
+    );
+    const programs = [...new Set([...same.map(({ machine }) => machine), ...connected.map(({ name }) => name)])].filter(
+      isProgram,
+    );
+    const away = (fault: Outage): readonly PlannedOutage[] =>
+      at([first], fault, false).map((outage) => ({ ...outage, forMs: AWAY_MS }));
     return [
       ...at([first], 'restarted', false).map((outage) => ({ ...outage, forMs: SHORT_RESTART_MS })),
       ...at([first], 'restarted', true).map((outage) => ({ ...outage, forMs: LONG_RESTART_MS })),
@@ -69,18 +87,10 @@ export const planOutages = ({ world, own }: Round): readonly PlannedOutage[] => 
       // A cluster's client may connect to a node only at its first command there, so that must still find the old one.
       ...at(shards, 'silent', !isCluster),
       ...at(slots, 'resharded', false),
+      ...away('down'),
+      ...away('frozen'),
+      ...at([first], 'emptied', true),
+      ...(programs.length === 0 ? [] : away('downAtStart').map((outage) => ({ ...outage, programs }))),
     ];
   });
 };
-
-/** Returns the primaries of the user's own deployment that `restarted` makes save, although they are set not to. */
-export const unpersistedIn = (
-  { scenario: { topology } }: World,
-  outages: readonly PlannedOutage[],
-): readonly string[] =>
-  topology.processes
-    .filter(
-      ({ name }) => !isShape(topology.name) && outages.some((one) => one.fault === 'restarted' && one.primary === name),
-    )
-    .filter((spec) => directiveOf(spec, 'save')?.join('') === '' && directiveOf(spec, 'appendonly')?.[0] !== 'yes')
-    .map(({ name }) => name);

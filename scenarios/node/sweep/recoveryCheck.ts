@@ -7,7 +7,7 @@
 import type { Bytes } from '../../../engine/index.ts';
 import { inexcusableIn, isAssertion } from '../errors/errorKinds.ts';
 import { type ExpiringData, putBack, saveExpiring } from './expiringData.ts';
-import { type LaterWork, LaterWrites, TRAILING_MS, laterMsMax } from './laterWork.ts';
+import { laterMsMax } from './laterWork.ts';
 import type { OutageSteps } from './outageSteps.ts';
 import {
   type Background,
@@ -21,29 +21,10 @@ import {
   watchIdle,
 } from './recoveryJudge.ts';
 import { type UsualClient, callClients } from './usualWork.ts';
-import { type CommandResult, Wire, kindOfReply, remainingErrors } from './wire.ts';
-
-/** A function of a sweep. */
-export interface RepeatedFunction {
-  /** The position of its call among those of the body. */
-  readonly index: number;
-  /** Runs a callback where the function was first called. */
-  readonly post: (call: () => void) => void;
-  readonly work: () => unknown;
-  readonly later: LaterWork;
-  readonly tookMs: number;
-}
-
-/** How a later call has gone wrong. */
-export type CallProblem = { readonly kind: 'hangs' } | { readonly kind: 'rejects'; readonly reason: unknown };
-
-interface LaterCall {
-  readonly problem: CallProblem | null;
-  /** An assertion that has failed meanwhile, outside the function's promise. */
-  readonly stray: CallProblem | null;
-  readonly results: readonly CommandResult[];
-  readonly tookMs: number;
-}
+import { type CommandResult, type Wire, kindOfReply, remainingErrors } from './wire.ts';
+import type { CallProblem, LaterCall, LaterCalls, RepeatedFunction } from './laterCalls.ts';
+import { type Growth, growthIn, measureLasting } from './growth.ts';
+import { EmptiedJudge } from './emptiedJudge.ts';
 
 /** What later calls of one function do without a fault. */
 interface UsualCall {
@@ -62,6 +43,7 @@ export interface UsualRecovery extends Background {
   /** By the position of the function's call. */
   readonly calls: ReadonlyMap<number, UsualCall>;
   readonly expiring: ExpiringData;
+  readonly growth: readonly Growth[];
 }
 
 /** How one attempt of a function has gone wrong. */
@@ -84,6 +66,10 @@ export interface Recovery {
   readonly unjudged: readonly FailedAttempt[];
   /** The keys that had to be put back before something worked again. */
   readonly putBack: readonly Bytes[];
+  /** The first attempt of each function, by the position of its call. */
+  readonly first: ReadonlyMap<number, LaterCall | undefined>;
+  /** When the last of the functions has worked again. Null if one has not, or is not judged. */
+  readonly workedAtMs: number | null;
 }
 
 /** The attempts of one function in a run with a fault. */
@@ -93,6 +79,7 @@ interface Attempts {
   readonly calls: LaterCall[];
   /** Each of the attempts, or null once one has worked. */
   failed: FailedAttempt[] | null;
+  workedAtMs: number;
 }
 
 /** A lost reply can execute the function's commands twice, so what works only twice must not be expected again. */
@@ -131,14 +118,13 @@ export class RecoveryCheck {
   readonly #steps: OutageSteps;
   readonly #functions: readonly RepeatedFunction[];
   readonly #wire: Wire;
-  /** Ends the running call. */
-  #endCall: ((problem: CallProblem | null) => void) | null = null;
-  #stray: CallProblem | null = null;
+  readonly #calls: LaterCalls;
 
-  constructor(steps: OutageSteps, functions: readonly RepeatedFunction[]) {
-    this.#steps = steps;
+  constructor(calls: LaterCalls, functions: readonly RepeatedFunction[]) {
+    this.#calls = calls;
+    this.#steps = calls.steps;
     this.#functions = functions;
-    this.#wire = new Wire(steps.world);
+    this.#wire = calls.wire;
   }
 
   /** The longest time that `learn` or `check` takes. */
@@ -149,23 +135,17 @@ export class RecoveryCheck {
     return (GAPS_MS.length + 1) * callsMs.reduce((sum, ms) => sum + ms, GAP_MS_MAX);
   }
 
-  /** Ends the running call as if it had rejected. */
-  failCall(reason: unknown): void {
-    this.#endCall?.({ kind: 'rejects', reason });
-  }
-
-  /** Notes an assertion that has failed outside the promise of a call. */
-  noteAssertion(reason: unknown): void {
-    this.#stray ??= { kind: 'rejects', reason };
-  }
-
   async learn(): Promise<UsualRecovery> {
     const [{ world, clock }, wire] = [this.#steps, this.#wire];
     const expiring = await saveExpiring(this.#steps);
     const later = new Map(this.#functions.map(({ index }) => [index, [] as LaterCall[]]));
-    for (let count = 0; count < LEARNED_CALLS; count++)
+    const sizes = [await measureLasting(this.#steps)];
+    for (let count = 0; count < LEARNED_CALLS; count++) {
       for (const one of this.#functions)
-        later.get(one.index)?.push(await this.#call(one, 2 * one.tookMs + LEARNED_CALL_MS));
+        later.get(one.index)?.push(await this.#calls.call(one, 2 * one.tookMs + LEARNED_CALL_MS));
+      sizes.push(await measureLasting(this.#steps));
+    }
+    const growth = growthIn(sizes, wire.results);
     const periods = [await watchIdle(wire, clock, PERIOD)];
     if (periods.some(({ results }) => results.length > 0)) {
       await watchIdle(wire, clock, PAUSE);
@@ -183,22 +163,28 @@ export class RecoveryCheck {
       ];
       return {
         problem: calls.find(({ problem }) => problem !== null)?.problem ?? null,
-        hasStray: this.#stray !== null || calls.some(({ stray }) => stray !== null),
+        hasStray: this.#calls.hasStray || calls.some(({ stray }) => stray !== null),
         tookMs: Math.max(...calls.map(({ problem, tookMs }) => (problem?.kind === 'hangs' ? 0 : tookMs))),
         clients: callClients(world, results, idle),
         errors: new Set(refused.map(errorKindOf)),
         replies: own.reduce((all, one) => all.intersection(one)),
       };
     };
-    return { ...background, expiring, calls: new Map([...later].map(([index, calls]) => [index, usualOf(calls)])) };
+    return {
+      ...background,
+      expiring,
+      growth,
+      calls: new Map([...later].map(([index, calls]) => [index, usualOf(calls)])),
+    };
   }
 
-  async check(baseline: UsualRecovery, started: Started): Promise<Recovery> {
+  /** With `isEmptied`, the servers have lost their data, so only the wire can show a failure. */
+  async check(baseline: UsualRecovery, started: Started, isEmptied: boolean): Promise<Recovery> {
     const steps = this.#steps;
-    const judge = new RecoveryJudge(this.#wire, baseline, started);
+    const judge = new (isEmptied ? EmptiedJudge : RecoveryJudge)(this.#wire, baseline, started);
     const all = this.#functions.flatMap((repeated): readonly Attempts[] => {
       const usual = baseline.calls.get(repeated.index);
-      return usual === undefined ? [] : [{ repeated, usual, calls: [], failed: [] }];
+      return usual === undefined ? [] : [{ repeated, usual, calls: [], failed: [], workedAtMs: Infinity }];
     });
     const recoveryNow = (keys: readonly Bytes[] = []): Recovery => {
       const [calls, unjudged] = [[] as FailedCalls[], [] as FailedAttempt[]];
@@ -209,7 +195,16 @@ export class RecoveryCheck {
         if (hasUsualReplies(one, last)) unjudged.push(last);
         else calls.push({ attempts, clients: one.usual.clients.length });
       }
-      return { calls, unjudged, background: judge.background(), putBack: keys };
+      const first = new Map(all.map((one) => [one.repeated.index, one.calls[0]]));
+      const workedAtMs = Math.max(0, ...all.map((one) => one.workedAtMs));
+      return {
+        calls,
+        unjudged,
+        background: judge.background(),
+        putBack: keys,
+        first,
+        workedAtMs: workedAtMs < Infinity ? workedAtMs : null,
+      };
     };
     for (const gapMs of GAPS_MS) if (await this.#attempt(judge, all, gapMs)) return recoveryNow();
     const before = recoveryNow();
@@ -218,7 +213,7 @@ export class RecoveryCheck {
         failed === null ? [] : (calls.at(-1)?.results ?? []).flatMap(({ keys }) => keys),
       ),
     );
-    const keys = await putBack(steps, baseline.expiring, used);
+    const keys = isEmptied ? [] : await putBack(steps, baseline.expiring, used);
     if (keys.length === 0) return before;
     await this.#attempt(judge, all, GAP_MS_MAX);
     const countOf = ({ calls, background }: Recovery): number => calls.length + background.length;
@@ -233,18 +228,21 @@ export class RecoveryCheck {
     const rejudge = (one: Attempts): void => {
       const [{ usual, calls, failed }, last] = [one, one.calls.at(-1)];
       if (failed === null || last === undefined) return;
-      const call = usual.problem === null ? (last.problem ?? (usual.hasStray ? null : last.stray)) : null;
+      const call =
+        usual.problem === null && !(judge instanceof EmptiedJudge)
+          ? (last.problem ?? (usual.hasStray ? null : last.stray))
+          : null;
       const attempts = calls.map(({ results }) => results);
       // A call that fails skips the rest of its commands as a matter of course.
       const wire = judge.call(usual, attempts).filter(({ problem }) => call === null || problem !== 'skipped');
-      if (call === null && wire.length === 0) one.failed = null;
+      if (call === null && wire.length === 0) [one.failed, one.workedAtMs] = [null, last.fromMs + last.tookMs];
       // What the wire shows says more than the assertion that it has made fail.
       else failed[calls.length - 1] = { call: wire.length > 0 && isOfAssertion(call) ? null : call, wire };
     };
     // One function may undo what another does, so all are called until each has worked once.
     // The background may also include what the learned calls have started.
     for (const one of isFailing() || all.some(({ calls }) => calls.length <= LEARNED_CALLS) ? all : []) {
-      one.calls.push(await this.#call(one.repeated, gapMs + 2 * one.usual.tookMs));
+      one.calls.push(await this.#calls.call(one.repeated, gapMs + 2 * one.usual.tookMs));
       rejudge(one);
     }
     const hasRecovered = (): boolean => judge.background().length === 0 && !isFailing();
@@ -255,27 +253,5 @@ export class RecoveryCheck {
       all.forEach(rejudge);
     }
     return true;
-  }
-
-  async #call({ post, work, later }: RepeatedFunction, limitMs: number): Promise<LaterCall> {
-    const { clock, world } = this.#steps;
-    const [fromMicros, fromMs] = [this.#wire.nowMicros, clock.nowMs()];
-    this.#stray = null;
-    const problem = await new Promise<CallProblem | null>((resolve) => {
-      this.#endCall = resolve;
-      void clock.sleep(limitMs).then(() => resolve({ kind: 'hangs' }));
-      post(() => {
-        (async () => work())().then(
-          () => resolve(null),
-          (reason: unknown) => resolve({ kind: 'rejects', reason }),
-        );
-      });
-    });
-    const tookMs = clock.nowMs() - fromMs;
-    const writes = new LaterWrites(world, later);
-    await clock.sleep(TRAILING_MS);
-    if (problem === null) await writes.wait(clock);
-    writes.stop();
-    return { problem, stray: this.#stray, results: this.#wire.since(fromMicros), tookMs };
   }
 }

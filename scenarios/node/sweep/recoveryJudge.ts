@@ -117,7 +117,7 @@ export const lastingErrors = (
 };
 
 export class RecoveryJudge {
-  readonly #wire: Wire;
+  protected readonly wire: Wire;
   readonly #usual: Background;
   readonly #started: Started;
   readonly #fromMicros: number;
@@ -125,7 +125,7 @@ export class RecoveryJudge {
 
   /** The successes count from `fromMicros`, and the listeners from now. */
   constructor(wire: Wire, usual: Background, started: Started, fromMicros: number = wire.nowMicros) {
-    this.#wire = wire;
+    this.wire = wire;
     this.#usual = usual;
     this.#started = started;
     this.#fromMicros = fromMicros;
@@ -136,7 +136,7 @@ export class RecoveryJudge {
   background(): readonly BackgroundProblem[] {
     const { listeners, periodic } = this.#usual;
     this.#returned.look();
-    const done = workIn(this.#wire.world, periodic.length === 0 ? [] : this.#wire.since(this.#fromMicros));
+    const done = workIn(this.wire.world, periodic.length === 0 ? [] : this.wire.since(this.#fromMicros));
     return [
       ...this.#returned
         .lost(listeners, this.#started.listeners)
@@ -156,8 +156,8 @@ export class RecoveryJudge {
     attempts: readonly (readonly CommandResult[])[],
   ): readonly WireProblem[] {
     const periodic = new Set(this.#usual.periodic.flatMap(({ work }) => [...work.keys()]));
-    const background = this.#wire.since(this.#fromMicros).filter(({ pattern }) => periodic.has(pattern));
-    const works = attempts.map((results) => workIn(this.#wire.world, [...results, ...background]));
+    const background = this.wire.since(this.#fromMicros).filter(({ pattern }) => periodic.has(pattern));
+    const works = attempts.map((results) => workIn(this.wire.world, [...results, ...background]));
     const refused = remainingErrors(attempts.at(-1) ?? []).filter((result) => !usual.errors.has(errorKindOf(result)));
     const problemOf = (client: UsualClient): readonly WireProblem[] => {
       const [{ machine, work }, missing] = [client, works.map((done) => new Set(missingWork(client, done)))];

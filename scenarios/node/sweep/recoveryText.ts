@@ -2,11 +2,13 @@
 import { bytesText } from '../../../sim/base/text/bytesText.ts';
 import { type Redacting, summaryOf } from '../errors/failureText.ts';
 import { messageShape } from './acceptance.ts';
-import type { CallProblem, FailedAttempt, FailedCalls, Recovery, UsualRecovery } from './recoveryCheck.ts';
+import type { CallProblem } from './laterCalls.ts';
+import type { FailedAttempt, FailedCalls, Recovery, UsualRecovery } from './recoveryCheck.ts';
 import type { BackgroundProblem, WireProblem } from './recoveryJudge.ts';
 import { type Remark, notJudged } from './remarks.ts';
-import { someText } from './sweepText.ts';
+import { lengthText, someText } from './sweepText.ts';
 import { ANY_COMMAND } from './usualWork.ts';
+import { WITHIN_MS } from './awayCalls.ts';
 
 export interface RunWording extends Redacting {
   /** Returns the words that name a machine, such as ` of 'web'`, or '' if it needs no name. */
@@ -115,6 +117,13 @@ export const excusesOf = ({ calls, unjudged, putBack: [key] }: Recovery, run: Ru
 /** Says how long the deployment has been well. */
 export const periodText = (isHealthy: boolean): string =>
   isHealthy ? 'Redis was healthy for 2 minutes' : 'The fault was over for 2 minutes';
+
+/** The limit that is printed leaves out the usual time, so that `accept` matches the text with every seed. */
+export const slownessText = (withinMs: number | undefined, command: string | null): string =>
+  `While Redis was away, a call waited more than ${lengthText(withinMs ?? WITHIN_MS)}${command === null ? '' : ` for ${command}`}`;
+
+export const optionalText = (reason: unknown, run: Redacting): string =>
+  `Redis is optional, but a call failed with ${summaryOf(reason, run, ERROR_LENGTH_MAX)}`;
 
 export const unjudgedRecovery = (why: string): Remark => notJudged(`the recovery, since ${why}`);
 

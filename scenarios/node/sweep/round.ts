@@ -20,7 +20,15 @@ import {
   type RoundClock,
   SERVER_POLL_MS,
 } from './outageSteps.ts';
-import { FAILOVER_MS_MAX, type PlannedOutage, UNREPLACED, awaitReady, beginOutage } from './outages.ts';
+import {
+  FAILOVER_MS_MAX,
+  type PlannedOutage,
+  UNREPLACED,
+  awaitReady,
+  beginOutage,
+  comesAfterBody,
+  isAway,
+} from './outages.ts';
 import { ListenerCounts } from './listeners.ts';
 import { type LaterWork, LaterWrites, NO_LATER_WORK, TRAILING_MS, shapeOf, writeOf } from './laterWork.ts';
 import { connectionsTo, primaryOf } from './planOutages.ts';
@@ -85,6 +93,8 @@ export class Round {
   outageSteps: OutageSteps | null = null;
   /** Whether the outage comes after the tested code, so that it reaches that connection. */
   isPostponed = false;
+  /** When `finish` has resolved. */
+  finishedMs: number | null = null;
   /** The most listeners that each machine has had during the round. */
   readonly listeners: ListenerCounts;
   /** All passages from the start of the round to the end of its recovery. */
@@ -135,6 +145,7 @@ export class Round {
 
   /** Why the round shows nothing, or null: the deployment has not done what the fault needs. */
   get whyVoid(): string | null {
+    if (this.aimed?.fault === 'full' && this.step?.refused === true) return 'CONFIG SET failed';
     return this.isUnreplaced ? UNREPLACED : this.outageProblem;
   }
 
@@ -210,30 +221,40 @@ export class Round {
     const begin = async (): Promise<(() => Promise<void>) | undefined> => {
       await awaitReady(steps);
       const connections = connectionsTo(this.world, outage.primary);
-      const [isUnfelt, opensMore] = [connections === 0 && outage.isBefore, connections < outage.connections];
+      const [isUnfelt, opensMore] = [
+        connections === 0 && outage.isBefore && !comesAfterBody(outage),
+        connections < outage.connections,
+      ];
       this.isPostponed = postponing === 'always' || (postponing === 'ifUnfelt' && isUnfelt && opensMore);
       if (this.isPostponed) return undefined;
       if (isUnfelt) throw new OutageError(UNFELT);
       // On a machine without a connection, `resetTwice` hits the first.
-      steps.isTooEarly = opensMore && (outage.isBefore || (outage.fault === 'resetTwice' && connections > 0));
+      steps.isTooEarly =
+        opensMore && !comesAfterBody(outage) && (outage.isBefore || (outage.fault === 'resetTwice' && connections > 0));
       return beginOutage(steps, outage, () => this.awaitClients(clock));
     };
     await (this.begun = this.noteProblem(begin()));
     steps.lines.push(CALL_LINE);
   }
 
-  /** Brings about the whole outage, if it `isPostponed`. Check `whyVoid` afterwards. */
-  async catchUp(clock: RoundClock): Promise<void> {
+  /** Brings about the whole outage, if it `isPostponed`, and calls `during` once it has begun. Check `whyVoid` afterwards. */
+  async catchUp(clock: RoundClock, during: () => Promise<void>): Promise<void> {
     const { outage, world } = this;
     if (outage === null || !this.isPostponed) return;
     const steps = (this.outageSteps = new OutageSteps(this.run, clock, this.outageSteps));
-    const late = { ...outage, isBefore: true, primary: primaryOf(world, outage.primary) };
+    const late = {
+      ...outage,
+      isBefore: outage.isBefore || !comesAfterBody(outage),
+      primary: primaryOf(world, outage.primary),
+    };
     const catchUp = async (): Promise<void> => {
       this.listeners.look();
-      if (connectionsTo(world, late.primary) === 0) throw new OutageError(UNFELT);
+      if (!comesAfterBody(outage) && connectionsTo(world, late.primary) === 0) throw new OutageError(UNFELT);
       await awaitReady(steps);
-      await beginOutage(steps, late, () => this.awaitClients(clock));
-      steps.lines.push(CALL_LINE);
+      const end = await beginOutage(steps, late, () => this.awaitClients(clock));
+      if (isAway(outage)) steps.lines.push(CALL_LINE);
+      await Promise.all([during(), end()]);
+      if (!isAway(outage)) steps.lines.push(CALL_LINE);
     };
     await this.noteProblem(catchUp());
   }
@@ -279,6 +300,7 @@ export class Round {
     if ((aimed ?? this.outage) !== null) await writes.wait(clock);
     writes.stop();
     this.listeners.look();
+    this.finishedMs = run.nowMicros / MICROS_PER_MS;
     this.stop();
   }
 

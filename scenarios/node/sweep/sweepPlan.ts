@@ -4,7 +4,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { SentCommand } from '../../../sim/applications/appTraffic.ts';
-import { type Passage, passageLabel, patternFor } from '../../../sim/applications/traps/passage.ts';
+import { type Passage, type Subject, passageLabel, patternFor } from '../../../sim/applications/traps/passage.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../sim/fault/commandKind.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
 import { type SchemaFields, generated } from '../../../sim/base/schema/field.ts';
@@ -15,9 +15,11 @@ import { patternFormProblem } from '../../../sim/world/client/commands/commandPa
 import { integer, oneOfNames, predicateField } from '../../authoring/checkOptions.ts';
 import { commandContent } from './commandContent.ts';
 import { OUTAGE_NAMES, type Outage, type PlannedOutage } from './outages.ts';
-import { planOutages, unpersistedIn } from './planOutages.ts';
+import { planOutages } from './planOutages.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
 import { kindOfReply } from './wire.ts';
+import { factOf } from '../../../engine/index.ts';
+import { directiveOf } from '../../../sim/model/topology/topology.ts';
 
 /** A kind of fault that `sim.everyFault` tries. */
 export type SweepFault = CommandFault | Outage;
@@ -52,6 +54,10 @@ export interface EveryFaultOptions {
   readonly accept?: readonly AcceptedFailure[];
   /** Whether the function is called again after the body, to check that it has recovered. Default: true. */
   readonly recovery?: boolean;
+  /** How long a call may take while Redis is down or frozen, or `Infinity`. Default: 12 s, plus twice its usual time. */
+  readonly withinMs?: number;
+  /** Says that Redis is only a cache here, so the function must succeed under every fault but a kill. Default: false. */
+  readonly optional?: boolean;
 }
 
 const KIND = oneOfNames(said`fault`, KINDS);
@@ -98,6 +104,11 @@ export const EVERY_FAULT_OPTIONS: SchemaFields = {
   kinds: listOf(KIND, Infinity, 1),
   accept: listOf(ACCEPTED_FAILURE),
   recovery: FLAG,
+  optional: FLAG,
+  withinMs: predicateField(
+    'a positive number of milliseconds or Infinity',
+    (value) => typeof value === 'number' && value > 0,
+  ),
   lengthsMs: listOf(
     predicateField(
       'a number of milliseconds from 1 to one day',
@@ -114,6 +125,10 @@ export const EVERY_FAULT_OPTIONS: SchemaFields = {
 
 const LENGTHS_MS: readonly number[] = [200, 3000, 40_000];
 const REPEATS = 3;
+/** How long a server is full. A client's quick retries end within this time. */
+const FULL_MS = 3000;
+/** Most sweeps have no place for these. */
+const SPECIAL_KINDS: readonly SweepFault[] = ['resharded', 'downAtStart', 'full'];
 
 /** A command or a Pub/Sub message of the round without a fault. */
 export interface SweptCommand {
@@ -142,11 +157,9 @@ export type Trial = PlannedFault | PlannedOutage;
 export interface SweepPlan {
   readonly faults: readonly PlannedFault[];
   readonly outages: readonly PlannedOutage[];
-  /** The primaries that keep their data in a restart only because the sweep makes them save. */
-  readonly unpersisted: readonly string[];
   /** The number of commands that were sent or answered. */
   readonly seen: number;
-  /** The wanted kinds of fault that apply nowhere. `resharded` counts only if it was asked for. */
+  /** The wanted kinds of fault that apply nowhere. Those for special cases count only if they were asked for. */
   readonly untried: readonly SweepFault[];
   /** The commands that were left out as repeats, by pattern. */
   readonly repeats: ReadonlyMap<string, number>;
@@ -158,6 +171,7 @@ export interface SweepPlan {
 export interface SweepTargets {
   mayPause(machine: string): boolean;
   mayKill(machine: string): boolean;
+  isProgram?(machine: string): boolean;
   /** Returns the source lines that led to a command. Absent if the clients run in other processes. */
   linesOf?(command: SentCommand): readonly string[];
 }
@@ -196,6 +210,22 @@ const likenessOf = ({ machine, sent, reply, whole }: SweptCommand, { linesOf }: 
 const chosenOf = (alike: readonly SweptCommand[], repeats: number): readonly SweptCommand[] =>
   alike.filter((_, index) => index < Math.max(1, repeats - 1) || (repeats > 1 && index === alike.length - 1));
 
+/** Whether a full server may refuse the command. One that evicts any key makes room instead. */
+const needsMemory = ({ world }: Round, request: Passage): boolean => {
+  const spec = world.scenario.topology.processes.find(({ name }) => name === request.command?.connection.server);
+  const adds = ({ name }: Subject): boolean => {
+    const { categories, keySpecs } = factOf(name);
+    if (!categories.includes('write'))
+      return name !== 'exec' && world.applications.traps.mayHaveWritten(request) && !categories.includes('read');
+    return keySpecs.some(({ flags }) => !flags.includes('delete'));
+  };
+  return (
+    spec !== undefined &&
+    !/^allkeys/i.test(directiveOf(spec, 'maxmemory-policy')?.[0] ?? '') &&
+    request.subjects.some(adds)
+  );
+};
+
 const applies = (fault: CommandFault, command: SweptCommand, round: Round, targets: SweepTargets): boolean => {
   const { machine, sent, request, reply } = command;
   // The reply to MULTI matters only if it is lost, together with those of the whole transaction.
@@ -214,6 +244,8 @@ const applies = (fault: CommandFault, command: SweptCommand, round: Round, targe
       return request !== undefined && targets.mayKill(machine);
     case 'primaryLost':
       return isResult && request !== undefined && round.isLosable(request);
+    case 'full':
+      return request !== undefined && needsMemory(round, request);
   }
 };
 
@@ -237,23 +269,19 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
       const nth = upToIt.filter((passage) => passage.machine === machine).length;
       const needsMachine = counted.some((passage) => passage.machine !== machine);
       const planned = { pattern, fault, machine, nth, command, needsMachine };
+      if (fault === 'full') return [{ ...planned, forMs: FULL_MS }];
       return COMMAND_FAULTS[fault].lasts ? lengths.map((forMs) => ({ ...planned, forMs })) : [planned];
     });
   });
   const isTaken = ({ command, fault }: PlannedFault): boolean =>
     round.isHit(command[COMMAND_FAULTS[fault].side] as Passage);
-  const outages = planOutages(round).filter(({ fault }) => kinds.includes(fault));
+  const outages = planOutages(round, (machine) => targets.isProgram?.(machine) === true).filter(({ fault }) =>
+    kinds.includes(fault),
+  );
   const untried = kinds.filter(
-    (kind) => [...all, ...outages].every(({ fault }) => fault !== kind) && (kind !== 'resharded' || kinds !== KINDS),
+    (kind) =>
+      [...all, ...outages].every(({ fault }) => fault !== kind) && (!SPECIAL_KINDS.includes(kind) || kinds !== KINDS),
   );
   const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
-  return {
-    faults,
-    outages,
-    unpersisted: unpersistedIn(round.world, outages),
-    untried,
-    seen: commands.length,
-    repeats: leftOut,
-    taken,
-  };
+  return { faults, outages, untried, seen: commands.length, repeats: leftOut, taken };
 };

@@ -60,17 +60,19 @@ export const faultSentence = (planned: PlannedFault, length: string = lengthText
       return `The process on '${machine}' was killed just before it sent the command.`;
     case 'primaryLost':
       return 'The primary replied and crashed before it replicated the write, and a replica took its place.';
+    case 'full':
+      return `The server was out of memory for ${length}, and refused the writes that need more.`;
   }
 };
 
 /** Names an outage, as in `restarted for 8 s` or `demoted, in the group of cache`. */
 export const outageText = ({ fault, forMs, group, shard }: PlannedOutage): string =>
-  `${fault}${forMs === undefined ? '' : ` for ${lengthText(forMs)}`}${group === null ? '' : `, in the group of ${group}`}${shard === undefined ? '' : `, in the shard of ${shard}`}`;
+  `${fault}${forMs === undefined || fault !== 'restarted' ? '' : ` for ${lengthText(forMs)}`}${group === null ? '' : `, in the group of ${group}`}${shard === undefined ? '' : `, in the shard of ${shard}`}`;
 
-export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): string => {
+export const outageSentence = ({ fault, primary, isBefore, programs = [] }: PlannedOutage): string => {
   switch (fault) {
     case 'restarted':
-      return `The servers stopped cleanly, and returned with their data, but without scripts or connections. The call ${isBefore ? 'was due afterwards' : 'began while they were down'}.`;
+      return `The servers stopped cleanly, and returned through LOADING with their data, but without scripts or connections. The call ${isBefore ? 'was due afterwards' : 'began while they were down'}.`;
     case 'resetTwice':
       return 'As the call began, the connections were reset, and then their successors during the handshake.';
     case 'demoted':
@@ -79,6 +81,17 @@ export const outageSentence = ({ fault, primary, isBefore }: PlannedOutage): str
       return `Before the call, the primary ${primary} stopped replying, and was replaced. Its connections stayed open and silent.`;
     case 'resharded':
       return `The call began while the slot of one of its keys was moving from ${primary} to another node.`;
+    case 'down':
+      return 'The function was called while the servers refused connections.';
+    case 'frozen':
+      return 'The function was called while the servers accepted connections, but never replied.';
+    case 'emptied':
+      return 'The servers restarted without their data, and the function was called afterwards.';
+    case 'downAtStart':
+      return `After the body, ${listText(
+        programs.map((name) => `'${name}'`),
+        'and',
+      )} started again while the servers were down.`;
   }
 };
 
@@ -137,7 +150,7 @@ const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => 
 export const reactionSentence = (round: Round, clean: Round): string => {
   const { aimed, passages } = round;
   const passage = aimed === null || round.isUnhit ? undefined : countedFor(passages, aimed)[aimed.nth - 1];
-  if (aimed === null || !passage?.command) return '';
+  if (aimed === null || aimed.fault === 'full' || !passage?.command) return '';
   const { connection, name } = passage.command;
   const later = passages.filter(({ command }) => (command?.sentAt ?? 0) >= (passage.command?.sentAt ?? 0));
   if (aimed.fault === 'primaryLost')
@@ -201,6 +214,8 @@ const NEEDS: readonly (readonly [SweepFault, string])[] = [
   ['demoted', 'a deployment that fails over'],
   ['silent', 'a deployment that fails over'],
   ['resharded', 'a key in a cluster'],
+  ['full', 'a write on a server that does not evict all keys'],
+  ['downAtStart', 'a program of sim.start'],
 ];
 
 /** Names the wanted kinds that applied to no command, and what they need. */
@@ -213,9 +228,6 @@ export const untriedKinds = (plans: readonly SweepPlan[]): readonly Remark[] => 
         'and',
       )} (${same.length === 1 ? 'needs' : 'need'} ${same[0][1]})`,
   );
-  const unpersisted = [...new Set(plans.flatMap((plan) => plan.unpersisted))];
-  if (unpersisted.length > 0)
-    parts.push(`a restart that loses the data (nothing is persisted on ${listText(unpersisted, 'and')})`);
   return parts.map(notTried);
 };
 

@@ -47,6 +47,7 @@ export const STEP_OUTCOMES = {
   'strike.at.killed': 'killed before {reply}',
   'strike.at.killedBefore': 'killed before sending {command}',
   'strike.at.primaryLost': 'killed after {reply}, before replicating it',
+  'strike.at.full': 'out of memory before {command}',
   'strike.namesSilent': 'silent',
   'strike.namesSlow': 'slow',
   'strike.unresolved': '{name} does not resolve',

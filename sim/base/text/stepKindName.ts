@@ -23,7 +23,8 @@ export type CommandFault =
   | 'paused'
   | 'killed'
   | 'killedBefore'
-  | 'primaryLost';
+  | 'primaryLost'
+  | 'full';
 
 export type StepKindName = FaultName | ActionName;
 

@@ -59,6 +59,23 @@ export interface SqlStatement {
   readonly waitedFor?: string;
 }
 
+/** What a caller got in one outage of a sweep. */
+export interface OutageRow {
+  /** The kind of outage. */
+  readonly fault: string;
+  /** The kind with its length, group and shard, as in `restarted for 8 s`. */
+  readonly name: string;
+  /** Of several calls, this describes the slowest. `crash` is an error that nothing has handled. */
+  readonly got: 'result' | 'error' | 'nothing' | 'crash';
+  /** The start of the error's message. */
+  readonly error?: string;
+  readonly waitedMs?: number;
+  /** Whether a call has worked again afterwards. Absent if that was not judged. */
+  readonly hasRecovered?: boolean;
+  /** How long after the outage that was, at most. */
+  readonly workedAgainMs?: number;
+}
+
 /** The recorded calls of a `simulate` test, for the timeline. */
 export interface SavedTest {
   /** The titles of the test's suites and its own, or the name of its script. */

@@ -48,6 +48,7 @@ export class SimHost implements Host {
   readonly pid: number;
   readonly tls: HostTls;
   readonly ballast: SimBallast | undefined;
+  readonly extraLoadMs: number;
   readonly files: Files;
   readonly scripts: Scripts;
   private readonly running: Incarnation;
@@ -58,6 +59,8 @@ export class SimHost implements Host {
     this.pid = running.pid;
     const { size } = running.machine.network;
     this.ballast = size === undefined ? undefined : new SimBallast(running, size);
+    this.extraLoadMs = running.process.nextLoadMs;
+    running.process.nextLoadMs = 0;
     this.files = new SimFiles(running, this.ballast);
     this.scripts = new SimScripts(running);
     this.party = {

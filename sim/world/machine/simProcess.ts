@@ -144,6 +144,8 @@ export class SimProcess {
   hasOomGroup = false;
   /** The container's own time between SIGTERM and SIGKILL, or `null` if the platform's default applies. */
   graceMs: number | null = null;
+  /** The extra time that its next start takes to load the data. */
+  nextLoadMs = 0;
   /** The times at which a rolling update started a successor in another pod, in simulated microseconds. */
   readonly successions: number[] = [];
   /** The role changes that a Kubernetes operator or managed service ordered, with times in simulated microseconds. */

@@ -99,7 +99,7 @@ const send = (method: string, process: ScriptProcess, { self, args, real }: Inte
     const result = real(...args);
     if (!types.isPromise(result) || process.loop.state === 'ended') return result;
     process.loop.waits.noteSimulatedWork();
-    process.loop.hooks.traffic?.called(result, command);
+    process.loop.hooks.traffic?.called(result, command, client);
     return result;
   } finally {
     sender = outer;

@@ -39,7 +39,7 @@ export const bytesOf = (word: unknown): string =>
   (word instanceof Uint8Array ? Buffer.from(word) : Buffer.from(String(word))).toString('latin1', 0, WORD_LENGTH_MAX);
 
 /** Returns the commands of an argument: an ioredis command, node-redis's words, or its list of queued commands. */
-const commandsIn = (given: object, isTransaction: boolean): readonly (readonly unknown[])[] => {
+export const commandsIn = (given: object, isTransaction: boolean): readonly (readonly unknown[])[] => {
   if ('name' in given && 'args' in given && Array.isArray(given.args)) return [[given.name, ...given.args]];
   if (!Array.isArray(given)) return [];
   if (typeof given[0] === 'string') return [given];

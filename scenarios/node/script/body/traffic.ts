@@ -13,7 +13,7 @@ import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import { type ClientCall, CommandOrigins } from './commandOrigins.ts';
 
 /** Receives the promise of a command, with the first argument of the client's method. */
-type CallListener = (promise: unknown, command: unknown) => void;
+type CallListener = (promise: unknown, command: unknown, client?: object) => void;
 
 export class Traffic implements TrafficHooks {
   readonly origins: CommandOrigins;
@@ -64,14 +64,14 @@ export class Traffic implements TrafficHooks {
     this.origins.add(...call);
   }
 
-  called(promise: unknown, command: unknown): void {
+  called(promise: unknown, command: unknown, client: object): void {
     this.latestCalls.push(promise);
-    this.announce(promise, command);
+    this.announce(promise, command, client);
   }
 
   /** Tells the listeners of a command that the end of the body does not wait for. */
-  announce(promise: unknown, command: unknown): void {
-    for (const listener of this.callListeners) listener(promise, command);
+  announce(promise: unknown, command: unknown, client?: object): void {
+    for (const listener of this.callListeners) listener(promise, command, client);
   }
 
   attempted(isOpen: boolean): void {

@@ -11,6 +11,8 @@ export interface AdvisedOption {
   readonly value: number | string;
   /** The lines that say what the option costs, or where it does not help. */
   readonly price: readonly string[];
+  /** The option whose price no longer applies beside this one. */
+  readonly covers?: string;
 }
 
 export const TIMEOUT_MS = 5000;
@@ -39,6 +41,11 @@ export const nodeRedisTimeout = (timeoutMs: number): AdvisedOption => ({
 
 type OptionName =
   | 'socketTimeout'
+  | 'commandTimeout'
+  | 'maxRetriesPerRequest'
+  | 'commandTimeoutIncludesOfflineQueue'
+  | 'maxRedirections'
+  | 'disableOfflineQueue'
   | 'reconnectOnError'
   | 'keepAlive'
   | 'failoverDetector'
@@ -54,9 +61,30 @@ const endlessRetry = (name: OptionName): AdvisedOption => ({
   price: [`With this ${name}, the client never gives up, not even on a wrong address.`],
 });
 
-/** The last two are of node-redis, and the others of ioredis and iovalkey. Advice lists them in this order. */
+/** The last three are of node-redis, and the others of ioredis and iovalkey. Advice lists them in this order. */
 export const ADVISED: Readonly<Record<OptionName, AdvisedOption>> = {
   socketTimeout: ioredisTimeout(TIMEOUT_MS),
+  commandTimeout: {
+    name: 'commandTimeout',
+    value: 2000,
+    price: [
+      'After a commandTimeout, the call fails although its command may still run. A worker that blocks needs its own client.',
+    ],
+  },
+  maxRetriesPerRequest: {
+    name: 'maxRetriesPerRequest',
+    value: 0,
+    price: [
+      'With maxRetriesPerRequest: 0, a lost connection fails its calls too. Nothing is sent again, so no backlog builds up.',
+    ],
+    covers: 'socketTimeout',
+  },
+  commandTimeoutIncludesOfflineQueue: { name: 'commandTimeoutIncludesOfflineQueue', value: 'true', price: [] },
+  maxRedirections: {
+    name: 'maxRedirections',
+    value: 2,
+    price: ['With maxRedirections: 2, a call fails during a failover, and does not wait for its end.'],
+  },
   // Before Redis 7, the error of a script has READONLY in its middle. With 2, ioredis sends the refused command again.
   reconnectOnError: {
     name: 'reconnectOnError',
@@ -79,6 +107,11 @@ export const ADVISED: Readonly<Record<OptionName, AdvisedOption>> = {
   autoResubscribe: { name: 'autoResubscribe', value: 'true', price: [] },
   retryStrategy: endlessRetry('retryStrategy'),
   clusterRetryStrategy: endlessRetry('clusterRetryStrategy'),
+  disableOfflineQueue: {
+    name: 'disableOfflineQueue',
+    value: 'true',
+    price: ['With disableOfflineQueue, a call fails whenever the client is not connected, so no backlog builds up.'],
+  },
   pingInterval: { name: 'pingInterval', value: 1000, price: [] },
   reconnectStrategy: endlessRetry('reconnectStrategy'),
 };

@@ -1,5 +1,5 @@
 /**
- * Continues a run after its body, for the recovery check.
+ * Continues a run after its body, for the outages that come then, and for the recovery check.
  *
  * Invariant: nothing that happens then reaches the test runner, the test's output or its `sometimes` assertions.
  */
@@ -14,7 +14,7 @@ import { messageOf } from '../../errors/errorText.ts';
 import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
 import { summaryOf } from '../../errors/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { RecoveryCheck, type RepeatedFunction, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
+import { RecoveryCheck, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
 import type { Harness } from '../body/harness.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
 import { isAssertion } from '../../errors/errorKinds.ts';
@@ -26,21 +26,36 @@ import {
   breakagesOf,
   excusesOf,
   isUsable,
+  optionalText,
   periodText,
+  slownessText,
   unjudgedRecovery,
 } from '../../sweep/recoveryText.ts';
 import { type Remark, notJudged } from '../../sweep/remarks.ts';
+import { type Answer, LaterCalls, type RepeatedFunction } from '../../sweep/laterCalls.ts';
+import { OVERTIME_MS, callWhileAway, waitLimitMs } from '../../sweep/awayCalls.ts';
+import { isAway } from '../../sweep/outages.ts';
+import type { Round } from '../../sweep/round.ts';
+import type { EveryFaultOptions } from '../../sweep/sweepPlan.ts';
+import type { CallWaits } from './callWaits.ts';
+import type { ClientWatch } from './clientWatch.ts';
 
 /** The run with a fault whose recovery is to be checked. */
 export interface FaultedRun {
   readonly baseline: UsualRecovery;
-  /** An error whose stack leads to the call of `sim.everyFault`. */
-  readonly origin: Error;
+  readonly round: Round;
+  /** The call of `sim.everyFault`, with an error whose stack leads to it. */
+  readonly call: { readonly index: number; readonly origin: Error; readonly options: EveryFaultOptions };
+  readonly waits: CallWaits;
+  readonly clients: ClientWatch | null;
   readonly started: Started;
   /** The machine of the task that the fault has killed. Unlike a program, a task does not start again by itself. */
   readonly killedTask: string | null;
-  /** Waits until the fault is over, since the body may have ended early. Resolves to false if the run shows nothing. */
-  readonly finish: (clock: RoundClock) => Promise<boolean>;
+  /**
+   * Waits until the fault is over, since the body may have ended early. Resolves to false if the run shows nothing.
+   * An outage after the body calls `during` once it has begun.
+   */
+  readonly finish: (clock: RoundClock, during: () => Promise<void>) => Promise<boolean>;
 }
 
 /** A failed recovery, or an error that has ended the check. */
@@ -49,6 +64,8 @@ export interface RecoveryFailure extends ScriptFailure {
   readonly atMicros: number;
   /** Whether the wire shows a client that has stayed broken. */
   readonly isOfClient: boolean;
+  /** Whether it is what a caller has got during the fault, rather than something that has stayed broken. */
+  readonly isOfCaller: boolean;
 }
 
 const ERROR_LENGTH_MAX = 100;
@@ -61,16 +78,20 @@ const loopClock = (loop: EventLoop): RoundClock => {
 };
 
 /** Takes an error that would fail the test if the body were still running. Returns whether it only counts against a call. */
-const absorbs = (check: RecoveryCheck, { error, escaped }: ScriptFailure): boolean => {
+const absorbs = (calls: LaterCalls, { error, escaped }: ScriptFailure): boolean => {
   const isStray = escaped === 'uncaught' ? isAssertion(error) : escaped !== 'task' && !(error instanceof ScenarioError);
-  if (escaped === 'task') check.failCall(error);
-  if (isStray) check.noteAssertion(error);
+  if (escaped === 'task') calls.failCall(error);
+  if (isStray) calls.noteAssertion(error);
   return isStray || escaped === 'task';
 };
 
 export class AfterBody {
   /** What the run without a fault has learned, unless there is nothing to compare. */
   baseline: UsualRecovery | null = null;
+  /** What a caller has got in an outage after the body. Of several calls, it is the slowest. */
+  answer: Answer | null = null;
+  /** How soon after an outage the calls have worked again: Infinity for never, and null if that was not judged. */
+  workedAgainMs: number | null = null;
   readonly failures: RecoveryFailure[] = [];
   readonly remarks: Remark[] = [];
   readonly steps: OutageSteps;
@@ -90,12 +111,14 @@ export class AfterBody {
       this.remarks.push(unjudgedRecovery('this test runner may record the assertions of further calls'));
       return;
     }
-    const check = new RecoveryCheck(steps, functions);
+    const calls = new LaterCalls(steps);
+    const check = new RecoveryCheck(calls, functions);
     harness.loop.atEnd(runner.conceal());
     harness.setSilent(true);
-    harness.resume((failure) => void (absorbs(check, failure) || this.abort(failure, faulted)));
+    harness.resume((failure) => void (absorbs(calls, failure) || this.abort(failure, faulted)));
     const work = async (): Promise<void> => {
-      if ((await faulted?.finish(steps.clock)) === false) return;
+      const during = (): Promise<void> => this.callWhileAway(calls, functions, faulted as FaultedRun);
+      if ((await faulted?.finish(steps.clock, during)) === false) return;
       harness.extendLimit(check.limitMs(faulted?.baseline ?? null));
       await (faulted === null ? this.learn(check) : this.check(check, faulted));
     };
@@ -118,9 +141,56 @@ export class AfterBody {
     this.remarks.push(...baselineRemarks(baseline, this.run));
   }
 
-  private async check(check: RecoveryCheck, { baseline, started, killedTask, origin }: FaultedRun): Promise<void> {
-    const recovery = await check.check(baseline, started);
+  private async callWhileAway(
+    calls: LaterCalls,
+    functions: readonly RepeatedFunction[],
+    faulted: FaultedRun,
+  ): Promise<void> {
+    const { round, call, baseline, waits, clients } = faulted;
+    const [repeated, usual] = [functions.find(({ index }) => index === call.index), baseline.calls.get(call.index)];
+    if (round.outage === null || !isAway(round.outage) || repeated === undefined || usual === undefined) return;
+    const [{ withinMs }, waiting] = [call.options, waits.followCommands()];
+    const kinds = new Set(usual.clients.flatMap(({ work }) => [...work.keys()]));
+    const onSlow = (): void => {
+      const own = waiting().filter(
+        ({ pattern }) => pattern !== null && (kinds.has(pattern) || kinds.has(pattern.split(' ', 1).join())),
+      );
+      for (const client of new Set(own.map((one) => one.client))) clients?.noteSlow(client);
+      this.failCaller(slownessText(withinMs, own[0]?.pattern ?? null), faulted);
+      if (usual.clients.length > 1)
+        this.remarks.push(notJudged('the wait for other clients, behind one whose wait is accepted'));
+    };
+    this.harness.extendLimit(OVERTIME_MS);
+    const answers = await callWhileAway(calls, repeated, {
+      ...{ limitMs: waitLimitMs(withinMs, usual.tookMs), forMs: round.outage.forMs ?? 0, onSlow },
+      excusedMs: (sinceMs) => waits.untilMs(sinceMs),
+    });
+    this.noteAnswers(answers, faulted);
+  }
+
+  private noteAnswers(answers: readonly Answer[], faulted: FaultedRun): void {
+    const { call, baseline } = faulted;
+    const problem = answers.find((one) => one.problem?.kind === 'rejects')?.problem;
+    this.answer = answers.toSorted((left, right) => right.tookMs - left.tookMs)[0] ?? null;
+    if (
+      problem?.kind === 'rejects' &&
+      call.options.optional === true &&
+      baseline.calls.get(call.index)?.problem === null
+    )
+      this.failCaller(optionalText(problem.reason, this.run), faulted);
+  }
+
+  private async check(check: RecoveryCheck, faulted: FaultedRun): Promise<void> {
+    const { baseline, started, killedTask, round, call } = faulted;
+    const [{ origin }, { outage, outageSteps, isPostponed, finishedMs }, fromMs] = [call, round, this.steps.nowMs];
+    const recovery = await check.check(baseline, started, outage?.fault === 'emptied');
     if (!this.harness.isRunning) return;
+    const first = recovery.first.get(call.index);
+    if (isPostponed && this.answer === null && first !== undefined) this.noteAnswers([first], faulted);
+    // The time that the rest of the body has taken does not count.
+    const endedMs = (outageSteps?.endedMs ?? fromMs) + (isPostponed ? 0 : fromMs - (finishedMs ?? fromMs));
+    if (recovery.calls.length + recovery.background.length > 0) this.workedAgainMs = Infinity;
+    else if (recovery.workedAtMs !== null) this.workedAgainMs = Math.max(0, recovery.workedAtMs - endedMs);
     this.remarks.push(...excusesOf(recovery, this.run));
     for (const { text, machine } of breakagesOf(recovery, this.run)) {
       const error = withFrames(new Error(`${periodText(isHealthy(this.steps.world))}, and ${text}`), framesOf(origin));
@@ -144,7 +214,17 @@ export class AfterBody {
     this.harness.end();
   }
 
-  private fail(failure: ScriptFailure, isOfClient: boolean): void {
-    this.failures.push({ ...failure, isRecovery: true, isOfClient, atMicros: this.harness.loop.run.nowMicros });
+  private failCaller(text: string, { call }: FaultedRun): void {
+    if (this.harness.isRunning) this.fail({ error: withFrames(new Error(text), framesOf(call.origin)) }, true, true);
+  }
+
+  private fail(failure: ScriptFailure, isOfClient: boolean, isOfCaller = false): void {
+    this.failures.push({
+      ...failure,
+      isRecovery: true,
+      isOfClient,
+      isOfCaller,
+      atMicros: this.harness.loop.run.nowMicros,
+    });
   }
 }

@@ -59,6 +59,24 @@ const ioredisSilenceCure = (client: StuckClient, isValkey: boolean): readonly Pl
   return hasUnacknowledged || options.keepAlive === ADVISED.keepAlive.value ? [] : [placed(ADVISED.keepAlive, ...path)];
 };
 
+/** A timeout alone would leave its command in the client's queue, and all of them would hit the returning server. */
+const ioredisWaitCure = (client: StuckClient): readonly PlacedOption[] => {
+  const { finds, options } = client;
+  const [timeoutMs, path] = [timeoutMsOf(client), finds === 'cluster' ? ['redisOptions'] : []];
+  const timeouts = [
+    ...(timeoutMs === null ? [] : [placed(ioredisTimeout(timeoutMs), ...path)]),
+    placed(ADVISED.commandTimeout, ...path),
+  ];
+  // The wait of a client that has these options already has another cause.
+  if (finds === 'cluster')
+    return options.commandTimeoutIncludesOfflineQueue === false
+      ? [...timeouts, placed(ADVISED.commandTimeoutIncludesOfflineQueue), placed(ADVISED.maxRedirections)]
+      : [];
+  return options.maxRetriesPerRequest === 0 && options.commandTimeout === ADVISED.commandTimeout.value
+    ? []
+    : [...timeouts, placed(ADVISED.maxRetriesPerRequest), placed(ADVISED.retryStrategy)];
+};
+
 const ioredisCure = (client: StuckClient, isValkey: boolean): readonly PlacedOption[] => {
   const { symptom, file, finds, options, defaults, isRefusalWrapped } = client;
   switch (symptom) {
@@ -75,6 +93,8 @@ const ioredisCure = (client: StuckClient, isValkey: boolean): readonly PlacedOpt
         : [];
     case 'unsubscribed':
       return finds !== 'cluster' && options.autoResubscribe === false ? [placed(ADVISED.autoResubscribe)] : [];
+    case 'slow':
+      return ioredisWaitCure(client);
     case 'waiting':
     case 'listening':
       return ioredisSilenceCure(client, isValkey);
@@ -85,18 +105,25 @@ const nodeRedisCure = (client: StuckClient): readonly PlacedOption[] => {
   const { symptom, finds, options, quietMicros, isSubscriber } = client;
   if (symptom === 'gaveUp') return [placed(ADVISED.reconnectStrategy, 'socket')];
   const [timeoutMs, path] = [timeoutMsOf(client), finds === 'cluster' ? ['defaults'] : []];
+  // Without PING, an idle connection times out too. The default strategy never reconnects after a timeout.
+  const timingOut = (ms: number): readonly PlacedOption[] => [
+    ...((options.pingInterval || Infinity) < ms ? [] : [placed(ADVISED.pingInterval, ...path)]),
+    placed(nodeRedisTimeout(ms), ...path, 'socket'),
+    placed(ADVISED.reconnectStrategy, ...path, 'socket'),
+  ];
+  if (symptom === 'slow')
+    return finds !== 'sentinel' &&
+      !(options.disableOfflineQueue && options.socket?.socketTimeout) &&
+      isAtLeast(client, finds === 'cluster' ? 6 : 5, finds === 'cluster' ? 0 : 1)
+      ? [placed(ADVISED.disableOfflineQueue, ...path), ...timingOut(TIMEOUT_MS)]
+      : [];
   if ((symptom !== 'waiting' && symptom !== 'listening') || timeoutMs === null) return [];
   if (isSubscriber && finds === 'cluster') return [];
   // Each write restarts this timeout.
   if (options.socket?.socketTimeout !== undefined || quietMicros < timeoutMs * MICROS_PER_MS) return [];
   // In version 5, a cluster's client keeps reconnecting to the lost node.
   if (!(finds === 'endpoint' ? isAtLeast(client, 5, 1) : finds === 'cluster' && isAtLeast(client, 6, 0))) return [];
-  // Without PING, an idle connection times out too. The default strategy never reconnects after a timeout.
-  return [
-    ...((options.pingInterval || Infinity) < timeoutMs ? [] : [placed(ADVISED.pingInterval, ...path)]),
-    placed(nodeRedisTimeout(timeoutMs), ...path, 'socket'),
-    placed(ADVISED.reconnectStrategy, ...path, 'socket'),
-  ];
+  return timingOut(timeoutMs);
 };
 
 /** Returns the advice for those clients that an option cures. `fault` has left them stuck. */

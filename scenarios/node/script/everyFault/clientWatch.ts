@@ -14,6 +14,7 @@ import { sourceLineOf } from '../body/commandOrigins.ts';
 import type { EventLoop } from '../../loop/eventLoop.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import type { ClientClass, ClientEvents } from '../../loop/loopHooks.ts';
+import { isConsuming } from '../../sweep/wire.ts';
 
 /** The options of both libraries that the advice depends on. */
 interface ClientOptions {
@@ -31,6 +32,10 @@ interface ClientOptions {
   readonly reconnectOnError?: unknown;
   readonly autoResubscribe?: boolean;
   readonly socketTimeout?: number;
+  readonly commandTimeout?: number;
+  readonly maxRetriesPerRequest?: number | null;
+  readonly commandTimeoutIncludesOfflineQueue?: boolean;
+  readonly disableOfflineQueue?: boolean;
   readonly pingInterval?: number;
   readonly socket?: { readonly host?: string; readonly socketTimeout?: number; readonly reconnectStrategy?: unknown };
 }
@@ -53,8 +58,9 @@ interface Client {
  * - `unsubscribed`: its new connection lacks the subscriptions of an earlier one.
  * - `waiting`, `listening`: its connection leads to a process that is gone, and has a command or only subscriptions. A
  *   subscriber's PING counts as a command.
+ * - `slow`: a call has waited too long for it while Redis was away.
  */
-type Symptom = 'gaveUp' | 'readOnly' | 'unsubscribed' | 'waiting' | 'listening';
+type Symptom = 'gaveUp' | 'readOnly' | 'unsubscribed' | 'waiting' | 'listening' | 'slow';
 
 export interface StuckClient extends KnownClass {
   readonly symptom: Symptom;
@@ -89,6 +95,8 @@ interface Watched extends KnownClass {
   /** The client of a cluster or of sentinels that has created it. */
   parent: Watched | undefined;
   isUsedClosed: boolean;
+  /** Whether it has sent a command that waits for work. No timeout suits such a client. */
+  isConsumer: boolean;
   /** When the application closed it, and its state at that time. */
   closed: { readonly at: number; readonly stuck: StuckClient | null } | null;
 }
@@ -106,6 +114,7 @@ const connectionNameOf = ({ options = {}, status }: Client): string | undefined 
 export class ClientWatch implements ClientEvents {
   /** The clients that were stuck when the run ended, or when they were closed for good. */
   stuck: readonly StuckClient[] = [];
+  private readonly slow: StuckClient[] = [];
   private readonly loop: EventLoop;
   private readonly clients: Map<Client, Watched> = new Map();
   private readonly byConnection: WeakMap<AppConnectionTraffic, Watched> = new WeakMap();
@@ -125,7 +134,7 @@ export class ClientWatch implements ClientEvents {
     const Own = process.program?.Error ?? Error;
     this.clients.set(client, {
       ...{ ...library, process, origin: withLongStacks(Own, () => new Own()), since: this.loop.run.nowMicros },
-      ...{ connection: null, subscribedOn: null, isUsedClosed: false, closed: null },
+      ...{ connection: null, subscribedOn: null, isUsedClosed: false, isConsumer: false, closed: null },
       parent: this.parentOf(client, process),
     });
     process.cleanups.add(() => this.clients.delete(client));
@@ -150,6 +159,18 @@ export class ClientWatch implements ClientEvents {
     if (watched !== undefined) watched.isUsedClosed = true;
   }
 
+  /** Notes that a call has waited too long for this client. */
+  noteSlow(client: Client): void {
+    const watched = this.clients.get(client);
+    const root = watched?.parent ?? watched;
+    if (watched === undefined || root === undefined || root.isConsumer) return;
+    // The cluster of ioredis waits too, and has the options.
+    if (watched !== root && client.status !== undefined) return;
+    const stuck = this.describe(client, watched, 'slow');
+    const [kind] = /(?<=\/)(?:cluster|sentinel)(?=\/[^/]+$)/.exec(root.file) ?? [];
+    this.slow.push({ ...stuck, finds: (kind as 'cluster' | 'sentinel' | undefined) ?? stuck.finds });
+  }
+
   private observe({ command, side, reply, machine }: Passage): void {
     if (command === null) return;
     const { connection, name, argv, isBlocking } = command;
@@ -160,7 +181,9 @@ export class ClientWatch implements ClientEvents {
       const micros = blockMicrosOf(name, argv) / (name.startsWith('wait') ? MS_PER_SECOND : 1);
       this.blockMicros.set(machine, Math.max(micros, this.blockMicros.get(machine) ?? 0));
     }
-    const watched = name.endsWith('subscribe') ? this.byConnection.get(connection) : undefined;
+    const sender = this.byConnection.get(connection);
+    if (sender !== undefined && isConsuming(command)) (sender.parent ?? sender).isConsumer = true;
+    const watched = name.endsWith('subscribe') ? sender : undefined;
     if (watched !== undefined) watched.subscribedOn = name.endsWith('unsubscribe') ? null : connection;
   }
 
@@ -184,6 +207,7 @@ export class ClientWatch implements ClientEvents {
       const isReplaced = all.some((other) => other.process === process && other.since >= closed.at);
       return isReplaced ? [] : (closed.stuck ?? []);
     });
+    this.stuck = [...this.slow, ...this.stuck];
     this.clients.clear();
   }
 
@@ -216,9 +240,12 @@ export class ClientWatch implements ClientEvents {
   }
 
   private judge(client: Client, watched: Watched): StuckClient | null {
-    const { options } = client;
-    const symptom = options && this.symptomOf(client, watched);
-    if (!symptom) return null;
+    const symptom = client.options && this.symptomOf(client, watched);
+    return symptom ? this.describe(client, watched, symptom) : null;
+  }
+
+  private describe(client: Client, watched: Watched, symptom: Symptom): StuckClient {
+    const { options = {} } = client;
     const machine = watched.process.simulated.name;
     const [{ connection }, { origin }] = [watched, watched.parent ?? watched];
     const sentTimes = (connection?.awaited(Infinity) ?? []).map(({ sentAt }) => sentAt);

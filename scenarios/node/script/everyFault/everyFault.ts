@@ -7,7 +7,6 @@ import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkO
 import type { RoundClock } from '../../sweep/outageSteps.ts';
 import { Round, killedMachineOf, recoveryMsMax } from '../../sweep/round.ts';
 import {
-  type AcceptedFailure,
   EVERY_FAULT_OPTIONS,
   type EveryFaultOptions,
   type SweepPlan,
@@ -30,7 +29,7 @@ import { AfterBody } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
 import { ClientWatch } from './clientWatch.ts';
 import { type UsualTraffic, Floods } from './floods.ts';
-import type { UsualRecovery, RepeatedFunction } from '../../sweep/recoveryCheck.ts';
+import type { UsualRecovery } from '../../sweep/recoveryCheck.ts';
 import { periodText, unjudgedRecovery } from '../../sweep/recoveryText.ts';
 import type { Harness } from '../body/harness.ts';
 import {
@@ -47,6 +46,9 @@ import {
 import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
 import type { Started } from '../../sweep/recoveryJudge.ts';
 import { resultsOf } from '../../sweep/wire.ts';
+import type { Answer, RepeatedFunction } from '../../sweep/laterCalls.ts';
+import { comesAfterBody } from '../../sweep/outages.ts';
+import { CallWaits } from './callWaits.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
@@ -81,7 +83,7 @@ export interface SweptCall {
   readonly index: number;
   /** An error whose stack leads to the call. */
   readonly origin: Error;
-  readonly accept: readonly AcceptedFailure[];
+  readonly options: EveryFaultOptions;
   readonly round: Round;
   readonly plan: SweepPlan;
   readonly origins: CommandOrigins;
@@ -157,8 +159,8 @@ export class EveryFault {
   /** The round that had the run's fault, and how its function ended. */
   round: Round | null = null;
   outcome: PromiseSettledResult<unknown> | null = null;
-  /** Whether that function has been called. */
-  isCalled = false;
+  /** When that function was called, and when it settled or the body ended. */
+  private times: { readonly fromMicros: number; toMicros?: number } | null = null;
   /** Whether it has resolved in a sweep of all kinds, and its clients are known to have hidden the fault from it. */
   isUndisturbed = false;
   /** Whether the run has ended in a hang, a flood or an unhandled error, so that nothing more could be judged. */
@@ -175,6 +177,7 @@ export class EveryFault {
   /** What the clients have sent while the body was held. */
   survey: Survey | null = null;
   readonly floods: Floods;
+  readonly waits: CallWaits;
   private readonly harness: Harness;
   private readonly loop: EventLoop;
   private readonly tasks: Tasks;
@@ -205,11 +208,26 @@ export class EveryFault {
     this.later = run.later;
     this.isShown = !harness.isSilent;
     this.floods = new Floods(harness);
+    this.waits = new CallWaits(harness);
     this.afterBody = new AfterBody(harness, runner);
     this.clients = this.target && new ClientWatch(harness.loop);
     if (this.clients !== null) harness.traffic.followClients(this.clients);
     // The previous dry run has printed what comes before the call that it skipped.
     if ((this.skip?.from ?? 0) > 0) harness.setSilent(true);
+  }
+
+  /** Whether the function that has the run's fault has been called. */
+  get isCalled(): boolean {
+    return this.times !== null;
+  }
+
+  /** What its caller has got. */
+  get answer(): Answer | null {
+    const { outcome, times } = this;
+    if (times === null) return null;
+    const tookMs = ((times.toMicros ?? times.fromMicros) - times.fromMicros) / MICROS_PER_MS;
+    if (outcome === null) return { problem: { kind: 'hangs' }, tookMs };
+    return { problem: outcome.status === 'rejected' ? { kind: 'rejects', reason: outcome.reason } : null, tookMs };
   }
 
   get hasBegun(): boolean {
@@ -250,6 +268,7 @@ export class EveryFault {
     const { harness, loop, target, round, finishFault, afterBody, functions } = this;
     const { error, escaped } = harness.failure ?? {};
     if (this.isDry || !this.hasBegun) return;
+    this.noteEnd();
     if (target === null) {
       if (functions.length === 0) afterBody.remarks.push(unjudgedRecovery('the option recovery is false'));
       if (functions.length === 0 || harness.failure !== null) return;
@@ -281,18 +300,25 @@ export class EveryFault {
     const killed = killedMachineOf(fault);
     afterBody.begin(functions, {
       baseline,
-      origin: call.origin,
+      ...{ round, call, waits: this.waits, clients: this.clients },
       started: this.startedIn(round),
       killedTask: killed === null || this.programs.runsOn(killed) ? null : killed,
-      finish: async (clock) => {
+      finish: async (clock, during) => {
         await finishFault(clock);
         if (round.isPostponed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-        await round.catchUp(clock);
-        if (round.isPostponed && round.whyVoid === null) afterBody.remarks.push(...untriedLate(target, baseline));
+        const awaitPrograms = this.programs.allowExits(round.outage?.programs ?? []);
+        await round.catchUp(clock, during);
+        if (round.whyVoid === null) await awaitPrograms();
+        if (round.isPostponed && round.whyVoid === null && !comesAfterBody(fault))
+          afterBody.remarks.push(...untriedLate(target, baseline));
         this.whyVoid = round.whyVoid;
         return this.whyVoid === null;
       },
     });
+  }
+
+  private noteEnd(): void {
+    if (this.times !== null) this.times.toMicros ??= this.loop.run.nowMicros;
   }
 
   /** A function or body that has failed may not have started the periodic work that it starts without a fault. */
@@ -337,13 +363,14 @@ export class EveryFault {
     if (options.recovery !== false) this.functions.push(repeated);
     this.isRunning = true;
     if (round.outage !== null) await this.beginOutage(round, own as SweepTarget, clock);
-    this.isCalled ||= own !== null;
+    if (own !== null) this.times = { fromMicros: loop.run.nowMicros };
     const [stopWatching, fromMicros] = [watchClientFailures(harness, round), loop.run.nowMicros];
     harness.setAwaited('the function of sim.everyFault');
     const [settled] = await Promise.allSettled([(async (): Promise<Awaited<Result>> => await work())()]);
     if (harness.hasResumed) return never();
     harness.setAwaited(null);
     repeated.tookMs = (loop.run.nowMicros - fromMicros) / MICROS_PER_MS;
+    if (own !== null) this.noteEnd();
     const { count, failures } = stopWatching();
     const isArmedHit = target === null && round.passages.some((passage) => round.isHit(passage));
     const usual = isArmedHit ? new Set<string>() : (target?.call.clientFailures ?? null);
@@ -361,7 +388,7 @@ export class EveryFault {
       const call = {
         index,
         origin,
-        accept: options.accept ?? [],
+        options,
         round,
         origins,
         peak,
@@ -370,7 +397,7 @@ export class EveryFault {
         untriedLater: this.watchWrites(later, caller),
       };
       const { tookMs } = repeated;
-      this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, options, caller.simulated.name, spawned);
+      this.plan({ ...call, tookMs, clientFailures: usual ?? failures }, caller.simulated.name, spawned);
     }
     return this.unanswered.has(outcome)
       ? observed(outcome, ['status', 'reason'], () => this.unanswered.delete(outcome))
@@ -384,7 +411,7 @@ export class EveryFault {
     clock: RoundClock,
   ): Promise<void> {
     const { harness, loop } = this;
-    await round.begin(clock, isLate ? 'always' : baseline === null ? 'never' : 'ifUnfelt');
+    await round.begin(clock, isLate || comesAfterBody(fault) ? 'always' : baseline === null ? 'never' : 'ifUnfelt');
     if (harness.hasResumed || round.whyVoid !== null) return never();
     const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
     harness.extendLimit(limitMs);
@@ -467,23 +494,21 @@ export class EveryFault {
     if (inexcusable !== undefined) this.loop.fail(inexcusable);
     else if (usual === null)
       this.loop.fail(withText(reason, 'The function of sim.everyFault must succeed when there is no fault.'));
+    else if (own?.call.options.optional === true && killed === null)
+      this.loop.fail(withText(reason, 'With optional: true, the function must succeed under every fault.'));
     else if (!isKilled && !isOfClient(reason) && [...failures].every((one) => usual.has(one)))
       this.unanswered.add(settled);
     return settled;
   }
 
-  private plan(
-    call: Omit<SweptCall, 'plan'>,
-    options: EveryFaultOptions,
-    caller: string,
-    spawned: readonly string[],
-  ): void {
+  private plan(call: Omit<SweptCall, 'plan'>, caller: string, spawned: readonly string[]): void {
     const mayPause = (machine: string): boolean => machine !== BODY_MACHINE && machine !== caller;
     const mayKill = (machine: string): boolean =>
       mayPause(machine) && (spawned.includes(machine) || this.programs.runsOn(machine));
-    const plan = planSweep(call.round, options, {
+    const plan = planSweep(call.round, call.options, {
       mayPause,
       mayKill,
+      isProgram: (machine) => machine !== caller && this.programs.isRunningOn(machine),
       linesOf: (command) => callPath(call.origins.originOf(command)),
     });
     if (plan.seen === 0)
@@ -495,7 +520,7 @@ export class EveryFault {
       throw new ScenarioError(`sim.everyFault: no fault was tried. ${remarkLines(untriedTaken([plan])).join(' ')}`);
     if (count === 0)
       throw new ScenarioError(
-        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, ${listText(KILLING_FAULTS, 'and')} a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, and resharded a key in a cluster`,
+        `sim.everyFault: none of the kinds applies to the function's ${counted(plan.seen, 'command')}. paused needs a program or a task of sim.spawn, ${listText(KILLING_FAULTS, 'and')} a program or a task that the function spawns, primaryLost a write on a deployment that fails over, demoted and silent such a deployment, resharded a key in a cluster, full a write on a server that does not evict all keys, and downAtStart a program`,
       );
     this.calls.push({ ...call, plan });
   }

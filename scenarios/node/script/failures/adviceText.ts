@@ -13,6 +13,7 @@ const SYMPTOM_TEXTS: Readonly<Record<ClientAdvice['symptom'], string>> = {
   gaveUp: 'has stopped reconnecting',
   readOnly: 'stays connected to the former primary',
   unsubscribed: 'has reconnected without its subscriptions',
+  slow: 'lets its callers wait',
   waiting: 'waits on a dead connection',
   listening: 'listens on a dead connection',
 };
@@ -62,7 +63,7 @@ const blockOf = (advice: SameClient): readonly string[] => {
   return [
     `${clientText(advice)} ${listText(symptoms, 'and')}. Set in its options:`,
     `  ${propertiesCode(options, 0)},`,
-    ...new Set(options.flatMap(({ price }) => price)),
+    ...new Set(options.flatMap(({ name, price }) => (options.some(({ covers }) => covers === name) ? [] : price))),
   ].map((line, index) => (index === 0 ? LABEL : ' '.repeat(LABEL.length)) + line);
 };
 

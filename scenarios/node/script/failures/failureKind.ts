@@ -16,6 +16,7 @@ import { toldTest } from './toldTest.ts';
 import { type ClientAdvice, adviceFor } from '../everyFault/clientAdvice.ts';
 import type { FailedTrial, FailureList } from '../repeat/runSweep.ts';
 import { messagesWithOtherSeed } from '../repeat/otherSeed.ts';
+import { comesAfterBody, isAway } from '../../sweep/outages.ts';
 
 export interface FailureMessage {
   /** The message on one line. */
@@ -56,18 +57,18 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> 
 const SAVED_LENGTH_MAX = 64 * BYTES_PER_MIB;
 
 /** Matches the words of the recovery check, whose numbers do not vary. */
-const CHECK_WORDS = /^.* for 2 minutes, and (?:(?:all|none of) \d+ calls)?/;
+const CHECK_WORDS = /^.* (?:for 2 minutes, and (?:(?:all|none of) \d+ calls)?|waited more than [\d.]+)/;
 const POSTPONED = 'The function opens its own connection, so the outage came after the body, before the later calls.';
 const UNCALLED = 'The run ended before the function was called.';
 
-const outcomeSentence = (result: ScriptResult): string => {
+const outcomeSentence = (result: ScriptResult, isAfterBody: boolean): string => {
   const { outcome } = result.sweep;
   const { error, escaped } = result.failure ?? {};
   if (escaped === 'uncaught' && !isAssertion(error))
     return 'An error was not handled, which would end a real process and fails the test.';
   if (escaped === 'task' && !isAssertion(error))
     return 'A task threw, which fails the test. If this error is acceptable, catch it inside the task.';
-  if (outcome === null) return '';
+  if (outcome === null || isAfterBody) return '';
   if (outcome.status === 'fulfilled') return 'The function resolved.';
   if (result.sweep.unanswered.has(outcome) && error === outcome.reason)
     return 'The function rejected, although no call of a client had failed. If this error is acceptable, let the body look at the result.';
@@ -76,16 +77,19 @@ const outcomeSentence = (result: ScriptResult): string => {
     : '';
 };
 
+const isOfCaller = ({ failure, sweep }: ScriptResult): boolean =>
+  sweep.afterBody.failures.some((one) => one === failure && one.isOfCaller);
+
 /** Returns a text that is equal for the failures that are listed as one. */
 const failureKeyOf = (result: ScriptResult, { call, fault, unrecovered }: FailedTrial): string => {
   const sent = isOutage(fault) ? null : fault.command.whole.command;
   const [shape, lines] = [isOutage(fault) ? fault : fault.command.shape, sent && callPath(call.origins.originOf(sent))];
   const message = result.failure?.isInvariant ? '' : messageShape(failureText(result.failure?.error, result));
+  // A client that lets its callers wait is one failure, whichever outage shows it.
+  const place = isOfCaller(result) && isAway(fault) ? [] : [shape, lines, fault.fault];
   return JSON.stringify([
     call.index,
-    shape,
-    lines,
-    fault.fault,
+    ...place,
     signatureOf(result),
     message,
     unrecovered.map(({ error }) => messageShape(failureText(error, result))),
@@ -107,7 +111,7 @@ const failureKindOf = (
     number,
     acceptance,
     calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
-    isRecovery: result.failure?.isRecovery === true,
+    isRecovery: result.failure?.isRecovery === true && !isOfCaller(result),
     isRecorded: result.runner.hasRecorded,
     error,
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
@@ -115,9 +119,9 @@ const failureKindOf = (
       round !== null && hasInjected
         ? [
             reactionSentence(round, call.round),
-            outcomeSentence(result),
+            outcomeSentence(result, comesAfterBody(fault)),
             ...(isCalled ? [] : [UNCALLED]),
-            round.isPostponed ? POSTPONED : '',
+            round.isPostponed && !comesAfterBody(fault) ? POSTPONED : '',
           ]
         : null,
     actions: isFirst ? (told?.actions ?? []) : [],

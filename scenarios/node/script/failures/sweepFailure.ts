@@ -60,7 +60,7 @@ const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly Pl
 
 const headingOf = ({ faults, line }: FailureKind, all: readonly PlannedFault[]): string => {
   const [first] = faults as [Trial];
-  if (isOutage(first)) return outageText(first);
+  if (isOutage(first)) return listText(faults.filter(isOutage).map(outageText), 'and');
   const others = new Set(atCommands(faults).map(({ command }) => command)).size - 1;
   return [
     `${first.fault} at ${commandText(first)}${scriptText(first, all)}`,
@@ -101,7 +101,7 @@ const entriesOf = (
       const names = [...new Set(showing.flatMap((kind) => kind.faults.map(({ fault }) => fault)))];
       const common = names.length === 1 ? { fault: names[0] as Trial['fault'] } : {};
       return entryText({
-        ...(isOfClient && places.size > 1 ? common : narrowestFault(faults, all)),
+        ...(isOfClient && (places.size > 1 || names.length > 1) ? common : narrowestFault(faults, all)),
         error: pattern,
         reason: 'TODO',
       });
@@ -124,13 +124,13 @@ const acceptLines = (kind: FailureKind, swept: Swept): readonly string[] => {
   ];
 };
 
-const storyOf = (faults: readonly Trial[]): string => {
+const storyOf = (faults: readonly Trial[]): readonly string[] => {
   const [first] = faults as [Trial];
-  if (isOutage(first)) return outageSentence(first);
+  if (isOutage(first)) return [...new Set(faults.filter(isOutage).map(outageSentence))];
   const lengths = atCommands(faults).flatMap(({ command, forMs }) =>
     command === first.command && forMs ? lengthText(forMs) : [],
   );
-  return faultSentence(first, listText(lengths, 'or'));
+  return [faultSentence(first, listText(lengths, 'or'))];
 };
 
 const kindLines = (setup: FailureSetup, kind: FailureKind, swept: Swept, seed: number): readonly string[] => {
@@ -144,7 +144,7 @@ const kindLines = (setup: FailureSetup, kind: FailureKind, swept: Swept, seed: n
   } = kind;
   const [[first], place] = [faults as [Trial], sourceLineOf(error)];
   return [
-    ...(sequel === null ? ['The fault never began.'] : [storyOf(faults), ...sequel]),
+    ...(sequel === null ? ['The fault never began.'] : [...storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
     ...unrecovered.map(({ text }) => row('Afterwards', shortened(text))),
     row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
@@ -228,6 +228,7 @@ export const explainSweep = async (
       ...(kinds.some(({ isRecovery, messages }) => isRecovery || messages.length > 1) ? [RECOVERY_LINE] : []),
     ],
     remarkLines(sweeps.untried()),
+    sweeps.endingLines(),
   ];
   const report = { seed, extension: 'txt', part: shard && shardSlug(shard) } as const;
   const save = (): Saved | null =>

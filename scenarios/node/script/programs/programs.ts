@@ -44,6 +44,17 @@ export class ScriptPrograms {
     return this.supervisors.has(machine);
   }
 
+  /** Whether the machine's program has started, and has not ended. */
+  isRunningOn(machine: string): boolean {
+    return this.runsOn(machine) && this.harness.loop.run.world.process(machine)?.state === 'running';
+  }
+
+  /** Lets the programs exit while Redis is down. Returns a function for when it is back, which waits until they are ready. */
+  allowExits(machines: readonly string[]): () => Promise<unknown> {
+    const ends = machines.map((machine) => this.supervisors.get(machine)?.allowExits());
+    return () => Promise.all(ends.map((end) => end?.()));
+  }
+
   async start(
     caller: ScriptProcess,
     machine: string,

@@ -40,6 +40,8 @@ export class Supervisor {
   readonly view: StartedProgram;
   /** Whether a kill is followed by a restart. */
   restartsAfterKill = false;
+  /** While Redis is `away`, the program may exit, and stays down. Once it is `back`, it may exit, and starts again. */
+  private redis: 'away' | 'back' | null = null;
   private readonly harness: Harness;
   private readonly tasks: Tasks;
   private readonly simulated: SimProcess;
@@ -115,12 +117,23 @@ export class Supervisor {
     );
   }
 
+  /** Lets the program exit at its start. Returns a function for when Redis is back, which resolves once it is ready. */
+  allowExits(): () => Promise<void> {
+    this.redis = 'away';
+    return async () => {
+      this.redis = 'back';
+      this.tasks.revive(this.simulated);
+      await this.ready();
+    };
+  }
+
   /** A program whose handler has swallowed an error of its loading would never become ready. */
   private watch(): void {
     const { program, options, harness } = this;
     program?.exitIfIdle();
     if (program?.isLoaded === true) this.loadFailure = null;
-    if (this.loadFailure !== null && options.restart !== true && harness.failure === null) this.failNotReady();
+    if (this.loadFailure !== null && options.restart !== true && this.redis === null && harness.failure === null)
+      this.failNotReady();
   }
 
   private restartLater(): void {
@@ -130,12 +143,12 @@ export class Supervisor {
   private exited({ status, crash }: ProgramExit): void {
     this.exits.push(status);
     this.endLines();
-    const mayFail = this.options.restart === true && crash?.isFatal !== true;
+    const mayFail = (this.options.restart === true || this.redis !== null) && crash?.isFatal !== true;
     if (crash !== undefined && !mayFail)
       return this.fail(`crashed: ${(crash.isFatal ? messageOf : namedMessageOf)(crash.error)}`, crash, 'uncaught');
     if (crash !== undefined)
       this.say(`${[`Uncaught ${namedMessageOf(crash.error)}`, ...stackOf(crash.error)].join('\n')}\n`, 'stderr');
-    if (this.simulated.isStopping) return;
+    if (this.simulated.isStopping || this.redis === 'away') return;
     if (mayFail) this.restartLater();
     else if (this.loadFailure !== null) this.failNotReady();
     else if (status !== 0) this.failAfterHandler(`exited with status ${status}; set restart: true if that is expected`);

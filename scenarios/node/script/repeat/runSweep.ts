@@ -6,6 +6,7 @@ import type { SweepPlan, Trial } from '../../sweep/sweepPlan.ts';
 import {
   counted,
   outageText,
+  listText,
   someText,
   sweptText,
   untriedKinds,
@@ -26,6 +27,11 @@ import { firstRun } from './firstRun.ts';
 import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
 import { sourceLineOf } from '../body/commandOrigins.ts';
 import type { RecoveryFailure } from '../everyFault/afterBody.ts';
+import { comesAfterBody, isAway } from '../../sweep/outages.ts';
+import { growthLines } from '../../sweep/growth.ts';
+import { outageLines } from '../../sweep/outageTable.ts';
+import { outageRowOf } from '../everyFault/outageRow.ts';
+import type { OutageRow } from '../../../../sim/model/results/testActions.ts';
 
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
@@ -66,6 +72,8 @@ export class Sweeps {
   excused: ReadonlySet<Trial> = new Set();
   /** The faults of the latest seed that belong to other shards. */
   elsewhere: readonly Trial[] = [];
+  /** What the callers have got in the outages of the latest seed. */
+  outages: readonly OutageRow[] = [];
   readonly shard: SweepShard | undefined;
   readonly accepted: AcceptedFailures = new AcceptedFailures();
   private readonly setup: ScriptSetup;
@@ -73,7 +81,10 @@ export class Sweeps {
   private readonly only: number | undefined;
   private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
   /** The number of runs that showed nothing, by their fault and the reason. */
-  private readonly voids: Map<string, { readonly what: string; readonly why: string; count: number }> = new Map();
+  private readonly voids: Map<
+    string,
+    { readonly what: string; readonly why: string; readonly isAtCommands: boolean; count: number }
+  > = new Map();
   /** What the runs have left open, by its text. */
   private readonly remarks: Map<string, Remark> = new Map();
   /** The source lines at which accepted failures have ended the body. */
@@ -83,6 +94,10 @@ export class Sweeps {
   /** Whether the clients have hidden every fault from the function. */
   private isUndisturbed = true;
   private plans: readonly SweepPlan[] = [];
+  private planned = 0;
+  private growth: readonly string[] = [];
+  /** Names the outages that were left out, since the function is not called again. */
+  private needy: readonly Remark[] = [];
   private dryRuns: DryRuns | null = null;
   private readonly showProgress = progressPrinter(() => performance.now());
 
@@ -111,23 +126,14 @@ export class Sweeps {
   ): Promise<void> {
     const { only, shard, totals } = this;
     const { seed } = clean;
-    const { baseline, remarks } = clean.sweep.afterBody;
-    const targets = (['faults', 'outages'] as const).flatMap((part) =>
-      clean.sweep.calls.flatMap((call) => call.plan[part].map((fault): SweepTarget => ({ call, fault, baseline }))),
-    );
-    if (targets.length === 0) return;
+    const targets = this.targetsOf(clean);
+    if (clean.sweep.calls.length === 0) return;
     if (only !== undefined && only > targets.length)
       throw new ScenarioError(
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
-    this.note(remarks);
-    for (const call of clean.sweep.calls) {
-      const own = [...untriedLater([...call.untriedLater], call.later.shortenedMs), ...unjudgedRefusals(call.round)];
-      this.note(own.map((remark) => ({ ...remark, text: clean.redact(remark.text) })));
-      this.accepted.add(call);
-    }
-    this.note(clean.sqlProbes.map((sql) => notJudged(`SQL that fails even without a fault (${sql})`)));
-    const [tried, excused] = [[] as Trial[], new Set<Trial>()];
+    this.noteUsual(clean);
+    const [tried, excused, outages] = [[] as Trial[], new Set<Trial>(), [] as OutageRow[]];
     const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
     const elsewhere = targets.flatMap(({ fault }, index) => (isInShard(index) ? [] : [fault]));
     const own = [...targets.entries()].filter(([index]) =>
@@ -142,19 +148,27 @@ export class Sweeps {
       if (verdict === 'void') continue;
       // A second outage in the same run could undo the first.
       const isTooEarly = verdict !== 'failed' && target.baseline !== null && result.sweep.round?.isTooEarly === true;
-      const verdicts = [verdict, isTooEarly && (await attempt({ ...target, isLate: true })).verdict];
+      const late = isTooEarly ? await attempt({ ...target, isLate: true }) : null;
+      const verdicts = [verdict, late?.verdict];
       tried.push(target.fault);
-      this.isUndisturbed &&= result.sweep.isUndisturbed;
+      if (isOutage(target.fault))
+        outages.push(outageRowOf(target.fault, late !== null && late.verdict !== 'void' ? late.result : result));
+      const { answer } = result.sweep.afterBody;
+      this.isUndisturbed &&= isAway(target.fault)
+        ? (answer?.tookMs ?? 0) > (target.fault.forMs ?? 0) / 2
+        : result.sweep.isUndisturbed;
       hasRejected ||= result.sweep.outcome?.status === 'rejected';
       if (verdicts.includes('failed')) continue;
       if (verdicts.includes('accepted')) excused.add(target.fault);
       else this.countRejection(result);
     }
     if (tried.length === 0 && elsewhere.length === 0)
-      throw new ScenarioError(`sim.everyFault: no fault was tried. ${remarkLines(this.voidRemarks()).join(' ')}`);
+      throw new ScenarioError(
+        `sim.everyFault: no fault was tried. ${remarkLines([...this.needy, ...this.voidRemarks()]).join(' ')}`,
+      );
     if (kinds.size === 0) await this.dryRuns?.check(hasRejected);
     [this.tried, this.excused, this.plans] = [tried, excused, clean.sweep.calls.map(({ plan }) => plan)];
-    this.elsewhere = elsewhere;
+    [this.elsewhere, this.outages, this.planned] = [elsewhere, outages, targets.length];
     totals.seeds++;
     totals.planned += targets.length;
     totals.elsewhere += elsewhere.length;
@@ -164,8 +178,7 @@ export class Sweeps {
 
   /** Says how many faults of the latest seed belong to the shard, or returns '' without one. */
   seedShardSentence(): string {
-    const planned = this.plans.reduce((sum, { faults, outages }) => sum + faults.length + outages.length, 0);
-    return shardSentence(this.shard, planned, this.elsewhere.length);
+    return shardSentence(this.shard, this.planned, this.elsewhere.length);
   }
 
   /** Returns what the latest seed has left out. */
@@ -175,8 +188,14 @@ export class Sweeps {
       ...untriedKinds(plans),
       ...untriedRepeats(plans, '{ repeats: Infinity }'),
       ...untriedTaken(plans),
+      ...this.needy,
       ...this.voidRemarks(),
     ];
+  }
+
+  /** Returns the lines with which the sweep of the latest seed ends, whether it has passed or not. */
+  endingLines(): readonly string[] {
+    return [...outageLines(this.outages), ...this.growth];
   }
 
   /** Prints the result of a test that has passed, if it called `sim.everyFault`, or else only the given remarks. */
@@ -202,7 +221,41 @@ export class Sweeps {
       ...others,
     ];
     const headline = `${clauses.join('; ')}. ${shardSentence(this.shard, planned, elsewhere)}`.trimEnd();
-    printLine([headline, ...remarkLines(remarks)].join('\n  '));
+    printLine([headline, ...remarkLines(remarks), ...this.endingLines()].join('\n  '));
+  }
+
+  /** Returns the faults of the seed. An outage after the body needs a function that is called again, and that settles. */
+  private targetsOf({
+    sweep: {
+      calls,
+      afterBody: { baseline },
+    },
+  }: ScriptResult): readonly SweepTarget[] {
+    const all = (['faults', 'outages'] as const).flatMap((part) =>
+      calls.flatMap((call) => call.plan[part].map((fault): SweepTarget => ({ call, fault, baseline }))),
+    );
+    const isPossible = ({ call, fault }: SweepTarget): boolean => {
+      const usual = baseline?.calls.get(call.index);
+      return !comesAfterBody(fault) || (usual !== undefined && usual.problem?.kind !== 'hangs');
+    };
+    const names = [...new Set(all.flatMap((one) => (isPossible(one) ? [] : one.fault.fault)))];
+    this.needy =
+      names.length === 0
+        ? []
+        : [notTried(`${listText(names, 'and')} (${names.length === 1 ? 'needs' : 'need'} the recovery check)`)];
+    return all.filter(isPossible);
+  }
+
+  /** Notes what the run without a fault has shown. */
+  private noteUsual(clean: ScriptResult): void {
+    this.note(clean.sweep.afterBody.remarks);
+    for (const call of clean.sweep.calls) {
+      const own = [...untriedLater([...call.untriedLater], call.later.shortenedMs), ...unjudgedRefusals(call.round)];
+      this.note(own.map((remark) => ({ ...remark, text: clean.redact(remark.text) })));
+      this.accepted.add(call);
+    }
+    this.note(clean.sqlProbes.map((sql) => notJudged(`SQL that fails even without a fault (${sql})`)));
+    this.growth = growthLines(clean.sweep.afterBody.baseline?.growth ?? []).map(clean.redact);
   }
 
   /** Makes one run with a fault, and passes it to `ended` or to `kinds`. */
@@ -272,14 +325,14 @@ export class Sweeps {
   }
 
   private countVoid({ fault, isLate }: SweepTarget, why: string): void {
-    const what = isOutage(fault) ? `${outageText(fault)}${isLate ? ' after the body' : ''}` : '';
-    const known = this.voids.get(`${what} ${why}`) ?? { what, why, count: 0 };
+    const what = isOutage(fault) ? `${outageText(fault)}${isLate ? ' after the body' : ''}` : fault.fault;
+    const known = this.voids.get(`${what} ${why}`) ?? { what, why, count: 0, isAtCommands: !isOutage(fault) };
     this.voids.set(`${what} ${why}`, { ...known, count: known.count + 1 });
   }
 
   private voidRemarks(): readonly Remark[] {
-    return [...this.voids.values()].map(({ what, why, count }) =>
-      notTried(`${what || `primaryLost at ${counted(count, 'command')}`}, since ${why}`),
+    return [...this.voids.values()].map(({ what, why, count, isAtCommands }) =>
+      notTried(`${isAtCommands ? `${what} at ${counted(count, 'command')}` : what}, since ${why}`),
     );
   }
 }

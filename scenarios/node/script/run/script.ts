@@ -181,10 +181,10 @@ export class Script extends Faults implements Simulation {
       checkOptions('sim.until', options, { timeoutMs: integer(1) });
       const { timeoutMs = TIMEOUT_MS } = options;
       const error = new ScenarioError(`sim.until: the condition did not become true in ${timeoutMs / MS_PER_SECOND} s`);
-      const end = this.#begin('until', error);
+      const ends = [this.#begin('until', error), this.#parts.sweep.waits.beginUntil()];
       let isOver = false;
       const settle = (how: () => void): void => {
-        if (!isOver) end();
+        if (!isOver) for (const end of ends) end();
         isOver = true;
         how();
       };
