@@ -51,6 +51,7 @@ export class HeldHost implements Host {
   readonly pid: number;
   readonly tls: HostTls | null;
   readonly ballast: Ballast | undefined;
+  readonly extraLoadMs: number;
   /** The number of `hold` calls that have not been released yet. */
   private holds = 0;
   /** The connection whose data is still delivered while the process is held, if any. */
@@ -66,6 +67,7 @@ export class HeldHost implements Host {
     this.inner = inner;
     this.pid = inner.pid;
     this.ballast = inner.ballast;
+    this.extraLoadMs = inner.extraLoadMs ?? 0;
     const { tls } = inner;
     this.tls =
       tls === null

@@ -8,7 +8,7 @@ export const WITHIN_MS = 12_000;
 const LATE_MS = 70_000;
 /** How long a call is awaited after the outage, to show when it gets its answer. */
 export const OVERTIME_MS = 30_000;
-const WAITED_MS = 1000;
+const WAITED_MS = 50;
 const POLL_MS = 10;
 
 /** Returns the longest that a caller may wait. `withinMs` is the user's own limit. */
