@@ -29,3 +29,11 @@ export const connect = async (library: (typeof LIBRARIES)[number], shape: Shape,
   if (shape === 'cluster') return new Clustered(sim.nodes).on('error', ignore);
   return (shape === 'sentinel' ? new Single(sim.sentinel) : new Single(sim.url)).on('error', ignore);
 };
+
+/** The options with which ioredis answers in time while Redis is away. */
+export const PROMPT = {
+  socketTimeout: 5000,
+  commandTimeout: 2000,
+  maxRetriesPerRequest: 0,
+  retryStrategy: (times: number) => Math.min(times * 100, 2000),
+} as const;

@@ -13,8 +13,13 @@ import {
 import { COMMAND_FAULT_NAMES } from '../../sim/fault/commandKind.ts';
 import { type TestAction, runScenario } from '../../sim/index.ts';
 
-/** The kinds of fault for a test that is not about outages. */
-export const AT_COMMANDS = { kinds: COMMAND_FAULT_NAMES } as const;
+/** The kinds of fault for a test that is about neither outages nor a full server. */
+export const AT_COMMANDS = { kinds: COMMAND_FAULT_NAMES.filter((name) => name !== 'full') } as const;
+
+/** Those and the outages that a client with its default options can sit out, for a test that is not about waiting. */
+export const BRIEF = {
+  kinds: [...AT_COMMANDS.kinds, 'restarted', 'resetTwice', 'demoted', 'silent', 'resharded'],
+} as const;
 
 export type Body = (sim: Simulation) => unknown;
 
