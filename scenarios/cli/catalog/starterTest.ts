@@ -29,7 +29,7 @@ const SWEEP_BODY: readonly string[] = [
   "await redis.set('{shop}stock', 5);",
   "// Put your own code here. With redis.decr('{shop}stock') instead, a lost reply takes two items.",
   "await sim.everyFault(() => redis.eval(TAKE_ONCE, 2, '{shop}stock', '{shop}orders', 'order-1'));",
-  '// A failover can still lose the order.',
+  '// The call can fail, and a failover can still lose the order.',
   "expect(['4', '5']).toContain(await redis.get('{shop}stock'));",
 ];
 
@@ -37,6 +37,8 @@ const CLUSTER_SETUP: readonly string[] = [
   '// While a slot moves, a script with a missing key gets TRYAGAIN, and ioredis can then crash.',
   "await redis.sadd('{shop}orders', 'order-0');",
 ];
+
+const CLUSTER_OPTIONS: readonly AdvisedOption[] = [ADVISED.commandTimeoutIncludesOfflineQueue, ADVISED.maxRedirections];
 
 /** Returns the statement that creates a client for the deployment. */
 const clientFor = (topology: Topology): string => {
@@ -47,7 +49,7 @@ const clientFor = (topology: Topology): string => {
   ];
   const client =
     'REDIS_NODES' in env
-      ? `Redis.Cluster(sim.nodes, { redisOptions: { ${[...login, '...OPTIONS'].join(', ')} } })`
+      ? `Redis.Cluster(sim.nodes, { ${CLUSTER_OPTIONS.map(optionCode).join(', ')}, redisOptions: { ${[...login, '...OPTIONS'].join(', ')} } })`
       : `Redis(${'REDIS_URL' in env ? 'sim.url, OPTIONS' : '{ ...sim.sentinel, ...OPTIONS }'})`;
   return `const redis = new ${client}.on('error', () => {});`;
 };
@@ -61,6 +63,7 @@ const optionLines = (option: AdvisedOption, reason: string, isTyped: boolean): r
 const optionsFor = (topology: Topology, isTyped: boolean): readonly string[] => [
   'const OPTIONS = {',
   ...optionLines(ADVISED.socketTimeout, 'Without this, ioredis hangs on a primary that has gone silent.', isTyped),
+  ...optionLines(ADVISED.commandTimeout, 'Without this, a call waits for as long as Redis is away.', isTyped),
   ...('REDIS_URL' in serviceEnv(topology)
     ? optionLines(ADVISED.reconnectOnError, 'Without this, it stays on a primary that has become a replica.', isTyped)
     : []),

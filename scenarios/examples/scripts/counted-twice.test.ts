@@ -7,9 +7,9 @@ const ADD_ONCE = "if redis.call('SADD', KEYS[2], ARGV[1]) == 1 then redis.call('
 
 const aDepositCountsOnce = (deposit: (redis: Redis, id: string, amount: number) => Promise<unknown>) =>
   simulate({ deployment: 'standalone' }, async (sim) => {
-    const redis = new Redis(sim.url).on('error', () => {});
-    await sim.everyFault(() => deposit(redis, 'deposit-1', 10));
-    expect(await redis.get('balance')).toBe('10');
+    const redis = new Redis(sim.url, { commandTimeout: 2000 }).on('error', () => {});
+    const { status } = await sim.everyFault(() => deposit(redis, 'deposit-1', 10));
+    expect(status === 'fulfilled' ? ['10'] : ['10', null]).toContain(await redis.get('balance'));
   });
 
 test('bug: INCRBY', { timeout: 120_000 }, () =>

@@ -14,9 +14,9 @@ const oneScript: CountRequest = (redis) =>
 
 const theCounterExpires = (countRequest: CountRequest) =>
   simulate({ deployment: 'standalone', machines: ['web'] }, async (sim) => {
-    const connect = () => new Redis(sim.url).on('error', () => {});
+    const connect = () => new Redis(sim.url, { commandTimeout: 2000 }).on('error', () => {});
     // Only a task that the function spawns can be killed.
-    await sim.everyFault(() => sim.spawn('web', () => countRequest(connect())));
+    await sim.everyFault(() => sim.spawn('web', () => countRequest(connect()).catch(() => 'unavailable')));
     expect(await connect().ttl('rate:alice')).not.toBe(-1);
   });
 

@@ -14,8 +14,8 @@ const PAGES = globSync(['README*.md', 'docs/**/*.md', 'scenarios/examples/**/*.{
   exclude: ['**/node_modules', ...RECORDS],
 });
 const CODES = Object.values(ADVISED).map(optionCode);
-const OPTION = /\b(?:socketTimeout|reconnectOnError|keepAlive|pingInterval): .*/g;
-const SHOWN = [ADVISED.socketTimeout, ADVISED.reconnectOnError];
+const OPTION = /\b(?:socketTimeout|commandTimeout|reconnectOnError|keepAlive|pingInterval): .*/g;
+const SHOWN = [ADVISED.commandTimeout, ADVISED.reconnectOnError];
 
 /** Returns the options whose text differs from the advice. TypeScript may need the type of a parameter. */
 const deviationsIn = (text: string): readonly string[] =>
