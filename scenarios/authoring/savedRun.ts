@@ -7,7 +7,7 @@ import type { BoundReport } from '../../sim/model/report.ts';
 import type { Wording } from '../../sim/base/text/phrase.ts';
 import { WORDING } from '../../sim/run/validate/outcomeFields.ts';
 import { BOUND } from '../../sim/run/validate/reportFields.ts';
-import type { SavedTest, TestStep } from '../../sim/model/results/testActions.ts';
+import type { OutageRow, SavedTest, TestStep } from '../../sim/model/results/testActions.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
 import type { FailureClass } from '../../sim/search/explore/failureClass.ts';
@@ -15,7 +15,7 @@ import { overlapsOf } from '../../sim/fault/holds.ts';
 import type { Overlaps, ResolvedScenario, Timers } from '../../sim/model/scenario.ts';
 import { timersOf } from '../../sim/world/machine/timers.ts';
 import { validateSaved } from '../../sim/run/validate/validateScenario.ts';
-import { ANYTHING, FLAG, FREE_TEXT, TEXT, count, listOf, record } from '../../sim/base/schema/stored.ts';
+import { ANYTHING, FLAG, FREE_TEXT, TEXT, choice, count, listOf, record } from '../../sim/base/schema/stored.ts';
 import { readAs } from '../../sim/base/schema/readField.ts';
 import { readingFile } from '../../sim/base/schema/problems.ts';
 import { text } from '../../sim/base/schema/parameters.ts';
@@ -175,6 +175,11 @@ const TEST_STEP = record(
   { place: FREE_TEXT, code: FREE_TEXT },
 );
 
+const OUTAGE_ROW = record(
+  { fault: TEXT, name: FREE_TEXT, got: choice<OutageRow['got']>()('result', 'error', 'nothing', 'crash') },
+  { error: FREE_TEXT, waitedMs: count(), hasRecovered: FLAG, workedAgainMs: count() },
+);
+
 /** The schemas of the optional fields that a saved run shares with the run in a trace's header. */
 export const SHARED_EXTRAS: SchemaFields = {
   planted: listOf(TEXT, PLANTED_MAX),
@@ -208,6 +213,7 @@ export const SHARED_EXTRAS: SchemaFields = {
         TEST_STEPS_MAX,
       ),
       isUncaught: FLAG,
+      outages: listOf(OUTAGE_ROW, TEST_STEPS_MAX),
     },
   ),
 };

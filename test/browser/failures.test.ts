@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -207,6 +208,27 @@ describeInChromium('the first view of a failure', () => {
     await page().fill('[type=search][list]', 'never received by test');
     await page().keyboard.press('Enter');
     await page().waitForSelector('[data-list=matches] li:has-text("(integer) 4")');
+    expect(errors).toEqual([]);
+  });
+
+  test('a failure of a sweep shows the table of its outages, with markup in an error as text', async () => {
+    const saveTo = join(dirname(file), 'outages');
+    const swept = simulate({ deployment: 'standalone', saveTo }, async (sim) => {
+      const { host, port } = sim.nodes[0] ?? expect.fail();
+      const read = () =>
+        new Promise((resolve, reject) => {
+          const socket = connect(port, host).on('error', () => reject(new Error('<b>refused</b>')));
+          socket.on('data', (reply) => resolve(socket.end() && reply)).write('*2\r\n$3\r\nGET\r\n$1\r\nk\r\n');
+        });
+      await sim.everyFault(read, { kinds: ['down'], optional: true });
+    });
+    await expect(swept).rejects.toThrow('<b>refused</b>');
+    await openReport('replay', join(saveTo, readdirSync(saveTo)[0] ?? ''));
+    await page().waitForSelector('.actions .outages');
+    expect((await page().locator('.outages tr').allInnerTexts()).map((row) => row.split('\t', 2))).toEqual([
+      ['Outage', 'The caller got'],
+      ['down', 'an error: <b>refused</b>'],
+    ]);
     expect(errors).toEqual([]);
   });
 

@@ -53,7 +53,7 @@ test('a sweep without outages saves no table', async () => {
 
 test.for([
   ['full', /SET k v → \(error\) OOM.*n1 runs out of memory just before SET k of test\. \(for 3\.0 s\)/s],
-  ['restarted', /n1 receives SIGTERM\. The next start is set to reply LOADING for 3\.0 s\./],
+  ['restarted', /n1 receives SIGTERM\..*n1 rejects requests with LOADING\./s],
 ] as const)('a recording with %s replays with the same hash, and names its fault', async ([kind, told]) => {
   const error = await failureOf(writing(kind), { saveTo });
   const { out } = await faultlineAt({ cwd: saveTo }, 'replay', recordingOf(error));

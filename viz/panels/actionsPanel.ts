@@ -1,7 +1,11 @@
-/** The explanation of a failed test: the list of its actions, as in the terminal, and what the deployment did meanwhile. */
+/**
+ * The explanation of a failed test: the list of its actions, as in the terminal, what the deployment did meanwhile, and
+ * the outages of its sweep.
+ */
 import { actionWords, hiddenBefore, hiddenWords, markWords } from '../../sim/analysis/actions/actionWords.ts';
+import { OUTAGE_HEADINGS, outageCells } from '../../sim/analysis/actions/outageWords.ts';
 import { deploymentEventsOf } from '../../sim/analysis/actions/testAccount.ts';
-import type { TestAction } from '../../sim/model/results/testActions.ts';
+import type { OutageRow, TestAction } from '../../sim/model/results/testActions.ts';
 import { phrase } from '../../sim/base/text/phrase.ts';
 import type { RunView } from '../model/runStore.ts';
 import type { Evidence } from '../model/story/evidence.ts';
@@ -68,8 +72,26 @@ const gapOf = (hidden: readonly TestAction[], list: ActionList): HTMLElement => 
   return row;
 };
 
+/** Returns the table of the sweep that the run belongs to, with its heading. */
+const outagesOf = (rows: readonly OutageRow[]): readonly HTMLElement[] => {
+  if (rows.length === 0) return [];
+  const headings = OUTAGE_HEADINGS.map((heading) => element('th', { scope: 'col' }, messageText(heading)));
+  const lines = rows.map((row) =>
+    element('tr', {}, ...outageCells(row).map((cell) => element('td', {}, messageText(cell)))),
+  );
+  return [
+    element('h3', { id: 'outages-heading' }, messageText(phrase('sweep.heading'))),
+    element(
+      'table',
+      { class: 'outages', 'aria-labelledby': 'outages-heading' },
+      element('thead', {}, element('tr', {}, ...headings)),
+      element('tbody', {}, ...lines),
+    ),
+  ];
+};
+
 export const actionsPanel = (
-  { report }: RunView,
+  { report, test }: RunView,
   evidence: Evidence,
   select: (action: TestAction) => void,
 ): HTMLElement => {
@@ -96,5 +118,6 @@ export const actionsPanel = (
     ...(events.length === 0
       ? []
       : [element('h3', {}, messageText(phrase('action.meanwhile'))), element('ul', { class: 'linked' }, ...events)]),
+    ...outagesOf(test?.outages ?? []),
   );
 };

@@ -102,6 +102,8 @@ export interface SavedTest {
   readonly log?: readonly LoggedLine[];
   /** The last SQL statements, and those around the faults of `kept`, in order. */
   readonly sql?: readonly SqlStatement[];
+  /** If the run is one of a sweep, the table with which that sweep ended. Its rows are of other runs too. */
+  readonly outages?: readonly OutageRow[];
 }
 
 /**

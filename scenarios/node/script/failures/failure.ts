@@ -7,20 +7,22 @@ import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 import { failureClasses } from '../../../../sim/search/explore/failureClass.ts';
 import { thrownText, withProperty } from '../../../../sim/run/property.ts';
 import { FAULTLINE, quoteArgument } from '../../../../sim/base/text/command.ts';
-import { saveRun, savedRunText } from '../../../authoring/savedRun.ts';
+import { type SavedRun, saveRun, savedRunText } from '../../../authoring/savedRun.ts';
 import { quotedAccount } from '../../io/accountText.ts';
 import { actionLines, deploymentLines } from '../../io/actionText.ts';
+import { readTextFile } from '../../io/files.ts';
+import { writeTextFile } from '../../io/outputs.ts';
 import type { CustomModules } from '../../replay/customModules.ts';
 import { customModuleFlags, savedModuleNames } from '../../replay/savedModules.ts';
 import { sourceLineOf } from '../body/commandOrigins.ts';
 import { diagnose, timeText } from '../repeat/diagnose.ts';
 import { messageOf, withText } from '../../errors/errorText.ts';
 import { withFailures } from './failureData.ts';
-import { failureText } from '../../errors/failureText.ts';
+import { type Redacting, failureText } from '../../errors/failureText.ts';
 import type { TestFiles } from './testFiles.ts';
 import type { ScriptResult, ScriptSetup } from '../run/runScript.ts';
 import { toldTest } from './toldTest.ts';
-import type { SavedTest } from '../../../../sim/model/results/testActions.ts';
+import type { OutageRow, SavedTest } from '../../../../sim/model/results/testActions.ts';
 import { failuresOf } from '../../../../sim/run/failures.ts';
 import { quotedEvidence } from '../../io/evidenceText.ts';
 
@@ -87,6 +89,22 @@ export const saveRecording = (
   });
   const run = { seed, ...(fault !== undefined && { fault }) };
   return trySaving(() => files.write({ ...run, extension: 'json' }, savedRunText(saved), redact));
+};
+
+/** Adds the table of a sweep to a recording, which was saved before the outages had run. */
+export const addOutages = (file: string, rows: readonly OutageRow[], { redact }: Redacting): void => {
+  const outages = rows.map(({ error, ...row }) => ({
+    ...row,
+    name: redact(row.name),
+    ...(error !== undefined && { error: redact(error) }),
+  }));
+  try {
+    const saved = JSON.parse(readTextFile(file, Infinity)) as SavedRun & { readonly test: SavedTest };
+    writeTextFile(file, savedRunText({ ...saved, test: { ...saved.test, outages } }));
+  } catch (error) {
+    // The file is replaced whole or not at all, and the test's error has the table too.
+    if (!(error instanceof ScenarioError || error instanceof SyntaxError)) throw error;
+  }
 };
 
 const saveLines = (setup: FailureSetup, saved: Saved | null): readonly string[] => {

@@ -18,7 +18,7 @@ import {
 import { sourceLineOf } from '../body/commandOrigins.ts';
 import { outlivingLines } from '../repeat/diagnose.ts';
 import { withText } from '../../errors/errorText.ts';
-import { type FailureSetup, type Saved, paragraphsText, trySaving, viewCommand } from './failure.ts';
+import { type FailureSetup, type Saved, addOutages, paragraphsText, trySaving, viewCommand } from './failure.ts';
 import { type TestFailure, withFailures } from './failureData.ts';
 import { shortened } from '../../errors/failureText.ts';
 import type { ScriptResult } from '../run/runScript.ts';
@@ -191,7 +191,7 @@ const restLines = (count: number, saved: Saved | null): readonly string[] => [
       : `The whole report is in ${saved.file}`,
 ];
 
-/** Returns the error of the first failure, extended with a description of the kinds of failure. */
+/** Completes the recordings, and returns the first failure's error with a description of the kinds of failure. */
 export const explainSweep = async (
   setup: FailureSetup,
   sweeps: Sweeps,
@@ -199,6 +199,8 @@ export const explainSweep = async (
   { seed, redact }: ScriptResult,
 ): Promise<Error> => {
   const [kinds, { tried, excused, elsewhere, shard }, { files }] = [inShownOrder(found), sweeps, setup];
+  for (const { saved } of kinds)
+    if (saved?.file !== undefined && sweeps.outages.length > 0) addOutages(saved.file, sweeps.outages, { redact });
   // Headings and entries of `accept` must also tell a fault from those of other shards.
   const all = [...tried, ...elsewhere];
   const swept = { all, kinds };
