@@ -32,8 +32,8 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '첫 라운드가 보낸 {0} 명령을 이번 라운드는 보내지 않았습니다',
   'no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count':
     '보낸 명령이 없어 장애를 시도하지 않았습니다. 핸드셰이크, PING, 센티널에 보낸 명령은 세지 않습니다',
-  'none of the kinds applies; primaryLost needs a write on a deployment that fails over, demoted and silent need such a deployment, and resharded needs a key in a cluster':
-    '적용할 수 있는 장애가 없습니다. primaryLost에는 페일오버하는 배포에서의 쓰기가, demoted와 silent에는 그런 배포가, resharded에는 클러스터의 키가 필요합니다',
+  'none of the kinds applies; primaryLost needs a write on a deployment that fails over, demoted and silent need such a deployment, resharded needs a key in a cluster, full needs a write on a server that does not evict all keys, and emptied needs the recovery check':
+    '적용할 수 있는 장애가 없습니다. primaryLost에는 페일오버하는 배포에서의 쓰기가, demoted와 silent에는 그런 배포가, resharded에는 클러스터의 키가, full에는 모든 키를 축출하지는 않는 서버에서의 쓰기가, emptied에는 복구 검사가 필요합니다',
   'Lose the reply to the next such command': '다음에 오는 그 명령의 응답을 유실',
   sent: '전송됨',
   '--require: rto must be at least 1s, because a reply that takes up to a second is not counted as downtime':

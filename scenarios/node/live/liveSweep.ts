@@ -8,12 +8,16 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
 import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
+import type { OutageRow } from '../../../sim/model/results/testActions.ts';
+import { summaryOf } from '../errors/failureText.ts';
 import { LiveError } from '../session/waits.ts';
 import { type AcceptedFault, covers, narrowestAt, narrowestFault } from '../sweep/acceptance.ts';
 import { refusalsIn } from '../sweep/errorReplies.ts';
+import { CallWatch } from './callWatch.ts';
 import { type HangUp, HangWatch } from './hangWatch.ts';
 import type { RoundClock } from '../sweep/outageSteps.ts';
-import type { Outage, PlannedOutage } from '../sweep/outages.ts';
+import { outageLines } from '../sweep/outageTable.ts';
+import { type Outage, type PlannedOutage, isAway } from '../sweep/outages.ts';
 import { Round, isOutage } from '../sweep/round.ts';
 import { LIVE_FAULTS, type RoundEndRequest, type RoundRequest } from './roundRequests.ts';
 import { type PlannedFault, type SweepPlan, type Trial, planSweep } from '../sweep/sweepPlan.ts';
@@ -39,6 +43,8 @@ const RESTART_MS = 2000;
 const RECONNECT_MS_MAX = 500;
 /** Twice the default `socket_timeout` of redis-py 8. */
 const TIMEOUT_MS = 10_000;
+const ERROR_LENGTH_MAX = 40;
+const UNCHECKED = 'emptied (needs the recovery check)';
 const OTHER_SLOTS = 'an outage that may have missed its shard, since the keys change between rounds (use fixed keys)';
 
 /** The fault of a round, with the arguments of the step `atCommand` that has the same effect. */
@@ -88,13 +94,18 @@ export interface RoundResult {
   readonly hasErrorReply: boolean;
 }
 
-/** Each text is a sentence. */
+/** Each text of a failure is a sentence. */
 export interface RoundVerdict {
   readonly hang: string | null;
   /** The first of the problems. */
   readonly unrecovered: string | null;
   /** Each thing that has stayed broken. */
   readonly problems: readonly string[];
+  /** Says that the tested code took too long while the servers were away. */
+  readonly slow: string | null;
+  /** The outages that the sweep has checked so far, and the lines of their table. */
+  readonly rows: readonly OutageRow[];
+  readonly table: readonly string[];
 }
 
 /** The deployment, as far as a sweep needs it. */
@@ -111,6 +122,9 @@ interface CleanRound {
   readonly trials: readonly Trial[];
   /** Null if neither the recovery check nor an outage needs it. */
   readonly background: UsualClients | null;
+  readonly tookMs: number;
+  /** What the callers have got, by the outage. */
+  readonly rows: Map<Trial, OutageRow>;
 }
 
 interface CurrentRound {
@@ -118,7 +132,9 @@ interface CurrentRound {
   readonly clock: RoundClock;
   readonly wire: RoundRecovery;
   readonly hangs: HangWatch;
-  hasEnded: boolean;
+  readonly call: CallWatch;
+  /** How the tested code has ended, or null while it runs. */
+  ending: RoundEndRequest | null;
 }
 
 export class LiveSweep {
@@ -149,20 +165,33 @@ export class LiveSweep {
     if (isFirst) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: LENGTHS_MS, ...options }, null];
     const [clock, usual] = [this.clockFor(fault), fault === null ? null : this.clean?.background];
     const running = usual?.periodic.length ? await runningWork(this.live.run.world, clock, usual) : new Set<string>();
+    this.current?.call.release();
     this.abandon();
     this.live.act(() => (this.current = this.open(fault, clock, running)));
+    const [{ current }, { accept = [], withinMs, timeoutMs = TIMEOUT_MS }] = [this, this.options];
+    if (current !== null && fault !== null && isOutage(fault)) await this.beginOutage(current, fault);
+    if (current === this.current)
+      current?.call.start({
+        withinMs: withinMs === 0 ? Infinity : withinMs,
+        usualMs: this.clean?.tookMs ?? 0,
+        timeoutMs,
+      });
     if (fault === null) return null;
-    const { accept = [] } = this.options;
-    if (!isOutage(fault)) return describeFault(fault, this.clean?.plan.faults ?? [], accept);
-    if (this.current !== null) await this.beginOutage(this.current, fault);
-    return describeOutage(fault, accept);
+    return isOutage(fault)
+      ? describeOutage(fault, accept)
+      : describeFault(fault, this.clean?.plan.faults ?? [], accept);
   }
 
   /** Ends the round, and resolves when the deployment and the clients have recovered. */
-  async end({ readers = Infinity, hasRaised = false }: RoundEndRequest = {}): Promise<RoundResult> {
+  async end({
+    readers = Infinity,
+    error,
+    hasRaised = error !== undefined,
+  }: RoundEndRequest = {}): Promise<RoundResult> {
     const { current, options } = this;
-    if (current === null || current.hasEnded) throw new LiveError(said`no round of a sweep is running`);
-    current.hasEnded = true;
+    if (current === null || current.ending !== null) throw new LiveError(said`no round of a sweep is running`);
+    current.ending = { hasRaised, ...(error !== undefined && { error }) };
+    current.call.end();
     const { round, clock, wire } = current;
     if (this.hasBackgroundWork) await wire.awaitHit();
     await round.finish(clock);
@@ -176,6 +205,7 @@ export class LiveSweep {
     const remarks = [
       ...(plan.faults.length === 0 ? [] : untriedRepeats([plan], 'raising `repeats`')),
       ...untriedTaken([plan]),
+      ...(plan.outages.some((one) => !this.isJudgeable(one)) ? [notTried(UNCHECKED)] : []),
       ...unjudgedRefusals(first),
       ...(background?.untried ?? []),
       ...(options.recovery === true ? (background?.unjudged ?? []) : []),
@@ -205,26 +235,40 @@ export class LiveSweep {
   /** Judges the round that has ended, including the commands that were sent since. */
   check(): RoundVerdict {
     const { current, clean } = this;
-    if (current?.hasEnded !== true || clean === null)
+    if (!current?.ending || clean === null)
       throw new LiveError(said`no round of a sweep has ended since the last check`);
     this.abandon();
-    const { round, wire, hangs } = current;
-    if (round.whyVoid !== null) return { hang: null, unrecovered: null, problems: [] };
+    const { round, wire, hangs, call } = current;
+    const table = (): Pick<RoundVerdict, 'rows' | 'table'> => {
+      const rows = clean.trials.flatMap((trial) => clean.rows.get(trial) ?? []);
+      return { rows, table: outageLines(rows) };
+    };
+    if (round.whyVoid !== null) return { hang: null, unrecovered: null, problems: [], slow: null, ...table() };
     if (round === clean.round && clean.background !== null) wire.noteUsual(clean.background);
-    const problems =
-      this.options.recovery === true && clean.background !== null ? wire.brokenSentences(clean.background) : [];
-    return { hang: hangs.sentence, unrecovered: problems[0] ?? null, problems };
+    const usual = this.options.recovery === true ? clean.background : null;
+    const problems = usual === null ? [] : wire.brokenSentences(usual);
+    if (round.outage !== null)
+      clean.rows.set(round.outage, {
+        ...rowOf(round.outage, current.ending, call.tookMs),
+        ...(problems.length > 0 ? { hasRecovered: false } : usual && wire.workedAgain(usual)),
+      });
+    return { hang: hangs.sentence, unrecovered: problems[0] ?? null, problems, slow: call.sentence, ...table() };
   }
 
   /** Stops watching the current round. */
   abandon(): void {
-    for (const part of ['round', 'wire', 'hangs'] as const) this.current?.[part].stop();
+    for (const part of ['round', 'wire', 'hangs', 'call'] as const) this.current?.[part].stop();
     this.current = null;
   }
 
   private get hasBackgroundWork(): boolean {
     const { listeners = [], periodic = [] } = this.clean?.background ?? {};
     return listeners.length + periodic.length > 0;
+  }
+
+  /** Without its data, the tested code may fail in any way, so only the recovery check can judge `emptied`. */
+  private isJudgeable({ fault }: PlannedOutage): boolean {
+    return fault !== 'emptied' || this.options.recovery === true;
   }
 
   private clockFor(fault: Trial | null): RoundClock {
@@ -241,11 +285,13 @@ export class LiveSweep {
     // Skipping no time brings the run up to the real clock, and rejects if the deployment has stopped.
     const sleep = (ms: number): Promise<void> => delay(ms).then(() => skip(0));
     // A client at work could sleep through a restart that is skipped.
-    const isFelt = fault?.fault === 'restarted' && (!fault.isBefore || this.hasBackgroundWork);
+    const isFelt = (): boolean =>
+      (fault?.fault === 'restarted' || fault?.fault === 'emptied') &&
+      (this.hasBackgroundWork || (!fault.isBefore && !this.current?.ending));
     return {
       nowMs: () => performance.now(),
       sleep,
-      skip: isFelt ? sleep : skip,
+      skip: (ms) => (isFelt() ? sleep(ms) : skip(ms)),
       act: (change) => live.act(change),
       reconnectMsMax: RECONNECT_MS_MAX,
     };
@@ -258,7 +304,12 @@ export class LiveSweep {
       new RoundRecovery(round, clock, timeoutMs, running),
       new HangWatch(run.world, timeoutMs, this.hangUp),
     ];
-    return { round, clock, wire, hangs, hasEnded: false };
+    const call = new CallWatch(round, clock, (target) => this.repair(target));
+    return { round, clock, wire, hangs, call, ending: null };
+  }
+
+  private repair(target: string): void {
+    this.live.act(() => void this.live.run.inject({ do: 'repair', target }));
   }
 
   private async beginOutage({ round, clock, wire, hangs }: CurrentRound, outage: PlannedOutage): Promise<void> {
@@ -268,8 +319,7 @@ export class LiveSweep {
     wire.noteOutage();
     if (round.whyVoid !== null) {
       // The tested code still runs, and would wait for a paused primary without end.
-      if (round.world.process(primary)?.state === 'paused')
-        clock.act(() => void this.live.run.inject({ do: 'repair', target: primary }));
+      if (round.world.process(primary)?.state === 'paused') this.repair(primary);
     } else if (isBefore && background !== null && !(await wire.awaitListeners(background)) && fault === 'silent') {
       // The tested code may wait for these listeners.
       hangs.closeSilent(primary);
@@ -278,7 +328,7 @@ export class LiveSweep {
     if (fault === 'silent' && this.current?.hangs === hangs) hangs.start(primary);
   }
 
-  private async learn({ round, wire }: CurrentRound, readers: number): Promise<CleanRound> {
+  private async learn({ round, wire, call }: CurrentRound, readers: number): Promise<CleanRound> {
     const { recovery = false, suspended = false } = this.options;
     const plan = planSweep(round, { ...this.options, accept: [] }, { mayPause: () => false, mayKill: () => false });
     if (plan.seen === 0)
@@ -286,20 +336,31 @@ export class LiveSweep {
         said`no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count`,
       );
     // The servers' time cannot be skipped while the caller's code runs, so a silent primary is replaced before that.
-    const outages = plan.outages.map((one) => ({
-      ...one,
-      ...(one.forMs !== undefined && { forMs: RESTART_MS }),
-      ...(one.fault === 'silent' && { isBefore: true }),
-    }));
+    const outages = plan.outages
+      .filter((one) => this.isJudgeable(one))
+      .map(({ forMs, ...one }) => ({
+        ...one,
+        ...(forMs !== undefined && !isAway(one) && { forMs: RESTART_MS }),
+        ...(one.fault === 'silent' && { isBefore: true }),
+      }));
     const trials = [...plan.faults, ...outages];
     if (trials.length === 0)
       throw new LiveError(
-        said`none of the kinds applies; primaryLost needs a write on a deployment that fails over, demoted and silent need such a deployment, and resharded needs a key in a cluster`,
+        said`none of the kinds applies; primaryLost needs a write on a deployment that fails over, demoted and silent need such a deployment, resharded needs a key in a cluster, full needs a write on a server that does not evict all keys, and emptied needs the recovery check`,
       );
     const background = recovery || outages.length > 0 ? await wire.learn(trials, suspended, readers) : null;
-    return { round, plan, trials, background };
+    return { round, plan, trials, background, tookMs: call.tookMs, rows: new Map() };
   }
 }
+
+/** Both restarts have the same length here, so the name says which is over before the call. */
+const rowOf = (outage: PlannedOutage, { hasRaised, error }: RoundEndRequest, tookMs: number): OutageRow => ({
+  fault: outage.fault,
+  name: `${outageText(outage)}${outage.fault === 'restarted' && outage.isBefore ? ', earlier' : ''}`,
+  got: hasRaised === true ? 'error' : 'result',
+  ...(error !== undefined && { error: summaryOf({ message: error }, { redact: (text) => text }, ERROR_LENGTH_MAX) }),
+  waitedMs: Math.round(tookMs),
+});
 
 /** An outage of one shard is aimed at the first round's key, and a real client's random keys do not repeat. */
 const usesOtherSlots = ({ outage, own, world }: Round): boolean => {
@@ -338,6 +399,6 @@ const describeFault = (
     at: narrowestAt([planned], all),
     atAnyId: narrowestAt([planned], []),
     script: narrowestFault([planned], all).script ?? null,
-    shortestMs: forMs && Math.min(...all.flatMap((one) => one.forMs ?? [])),
+    shortestMs: forMs && Math.min(...all.flatMap((one) => (one.fault === kind ? (one.forMs ?? []) : []))),
   };
 };

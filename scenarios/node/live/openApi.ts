@@ -5,7 +5,7 @@ import { record } from '../../../sim/base/schema/stored.ts';
 import { type Schema, schemaOf } from '../../../sim/run/validate/jsonSchema.ts';
 import { ENTRY } from '../../../sim/run/validate/planFields.ts';
 import { type ControlRoute, ROUTES } from './routes.ts';
-import { OUTAGE_NAMES } from '../sweep/outages.ts';
+import { LIVE_OUTAGES } from './roundRequests.ts';
 
 const ref = (name: string): Schema => ({ $ref: `#/components/schemas/${name}` });
 const typed = (type: string | readonly string[], description: string): Schema => ({ type, description });
@@ -26,7 +26,7 @@ const json = (description: string, schema: Schema): Schema => ({
   content: { 'application/json': { schema } },
 });
 
-const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'Error', Schema>> = {
+const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'OutageRow' | 'Error', Schema>> = {
   State: having({
     nowMs: typed('integer', 'simulated time since the servers first started'),
     isHealthy: typed('boolean', 'whether all servers run, replicas are in sync, sentinels agree, and writes succeed'),
@@ -91,7 +91,7 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
           pattern: typed('string', 'the pattern of its command'),
           client: typed('string', 'the outside client that sends it'),
           nth: typed('integer', 'which match of the pattern it is'),
-          forMs: typed(['integer', 'null'], 'the length of a delay'),
+          forMs: typed(['integer', 'null'], 'the length of a delay, or how long the server is full'),
           text: typed('string', 'the fault, for people'),
           coveredBy: listOf(typed('integer', 'the index of an entry of `accept` that covers the fault')),
           at: typed('string', 'the narrowest `at` that covers it'),
@@ -101,7 +101,7 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
         }),
         {
           ...having({
-            kind: { enum: OUTAGE_NAMES },
+            kind: { enum: LIVE_OUTAGES },
             forMs: typed(['integer', 'null'], 'the length of a restart'),
             text: typed('string', 'the outage, for people'),
             coveredBy: listOf(typed('integer', 'the index of an entry of `accept` that covers the outage')),
@@ -133,7 +133,23 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'E
     hang: typed(['string', 'null'], 'the command whose connection had to be closed, for people'),
     unrecovered: typed(['string', 'null'], 'the first of the `problems`'),
     problems: listOf(typed('string', 'something that has stayed broken, for people; none without `recovery`')),
+    slow: typed(['string', 'null'], 'says that the tested code took too long under `down` or `frozen`, for people'),
+    rows: { ...listOf(ref('OutageRow')), description: 'the outages that the sweep has checked so far' },
+    table: listOf(typed('string', 'a line of the table of these rows, for people')),
   }),
+  OutageRow: {
+    type: 'object',
+    required: ['fault', 'name', 'got', 'waitedMs'],
+    properties: {
+      fault: { enum: LIVE_OUTAGES },
+      name: typed('string', 'the outage, for people'),
+      got: { enum: ['result', 'error'], description: 'how the tested code has ended' },
+      error: typed('string', 'the start of the `error` of `/sweep/end`'),
+      waitedMs: typed('integer', 'the real time that the tested code has taken'),
+      hasRecovered: typed('boolean', 'whether the clients have worked again; absent if that was not judged'),
+      workedAgainMs: typed('integer', 'how long after the outage that was, at most'),
+    },
+  },
   MissingCommands: having({
     commands: listOf(
       having({

@@ -5,6 +5,7 @@
 import type { AppConnectionTraffic } from '../../../sim/applications/appConnection.ts';
 import type { Passage } from '../../../sim/applications/traps/passage.ts';
 import type { World } from '../../../sim/run/world.ts';
+import { EmptiedJudge } from '../sweep/emptiedJudge.ts';
 import { writeOf } from '../sweep/laterWork.ts';
 import { ListenerCounts } from '../sweep/listeners.ts';
 import type { RoundClock } from '../sweep/outageSteps.ts';
@@ -24,8 +25,10 @@ import { type Round, isOutage } from '../sweep/round.ts';
 import type { Trial } from '../sweep/sweepPlan.ts';
 import { lengthText, someText } from '../sweep/sweepText.ts';
 import { workIn } from '../sweep/usualWork.ts';
-import { type CommandResult, Wire, liveConnections } from '../sweep/wire.ts';
+import { type CommandResult, Wire, liveConnections, remainingErrors, resultsOf } from '../sweep/wire.ts';
+import { ErrorReply } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import type { OutageRow } from '../../../sim/model/results/testActions.ts';
 
 /** A command is periodic if it succeeds in each of these periods after the first round. */
 const PERIODS = 3;
@@ -36,6 +39,8 @@ const POLL_MS = 20;
 export interface UsualClients extends Background {
   /** The kinds of error that remain even without a fault. */
   readonly errors: Set<string>;
+  /** The patterns of the tested code's commands that have succeeded. */
+  readonly patterns: ReadonlySet<string>;
   /** For how many clients each kind of command has worked. */
   readonly work: Map<string, number>;
   /** What the check cannot judge. */
@@ -56,10 +61,22 @@ const unjudgedIn = (trials: readonly Trial[], hasBackground: boolean, hindrance:
   ];
 };
 
-const lastingText = ({ pattern, code }: CommandResult): string =>
-  code === 'NOSCRIPT'
+/** What an empty server lacks besides data and scripts: the words of its error, and the commands that bring it back. */
+const SET_UP = [
+  { error: 'NOGROUP', remedy: /^xgroup create$/i, omission: 'create the group' },
+  { error: 'Function not found', remedy: /^function (?:load|restore)$/i, omission: 'load the function' },
+] as const;
+
+const lackOf = ({ reply }: CommandResult): (typeof SET_UP)[number] | undefined =>
+  SET_UP.find(({ error }) => reply instanceof ErrorReply && reply.text.includes(error));
+
+const lastingText = (result: CommandResult): string => {
+  const [{ pattern, code }, lack] = [result, lackOf(result)];
+  if (lack) return `${pattern} got ${lack.error}, and the client did not ${lack.omission} before the round ended`;
+  return code === 'NOSCRIPT'
     ? `${pattern} got ${code}, and the client did not load the script before the round ended`
     : `${pattern} got ${code}, and the client kept its connection to that replica until the round ended`;
+};
 
 /** Returns the patterns of the periodic work that runs already. It waits for all of them, or for one period. */
 export const runningWork = async (world: World, clock: RoundClock, usual: Background): Promise<ReadonlySet<string>> => {
@@ -89,6 +106,8 @@ export class RoundRecovery {
   #faultMicros = 0;
   /** What has not returned in time. */
   readonly #missing = new Set<string>();
+  /** When the background work was found to be back. Null if there is none, or it is not. */
+  #returnedMicros: number | null = null;
 
   constructor(round: Round, clock: RoundClock, timeoutMs: number, running: ReadonlySet<string>) {
     this.#running = running;
@@ -128,6 +147,7 @@ export class RoundRecovery {
         listeners,
         periodic,
         errors: new Set(),
+        patterns: new Set(this.#ownResults.flatMap(({ pattern, code }) => (code === null ? pattern : []))),
         work: new Map(),
         untried: later.length === 0 ? [] : [notTried(laterText)],
       },
@@ -157,23 +177,56 @@ export class RoundRecovery {
       !hasRaised || this.#running.has(pattern) || this.#wire.results.some((one) => one.pattern === pattern);
     const listeners = hasRaised ? this.#atStart : this.#round.listeners;
     await this.#awaitAll(isReported ? { ...usual, listeners: [] } : usual, { listeners, hasBegun });
+    if (usual.listeners.length + usual.periodic.length > 0) this.#returnedMicros = this.#wire.nowMicros;
     this.#kept = liveConnections(this.#round.world);
   }
 
   /** Notes what the first round has shown until its check, which is later than `learn`. */
   noteUsual({ errors, work }: UsualClients): void {
-    for (const result of this.#lastingErrors(work)) errors.add(errorKindOf(result));
+    for (const result of [...this.#lastingErrors(work), ...this.#lastingLacks]) errors.add(errorKindOf(result));
     for (const [kind, count] of workIn(this.#round.world, this.#wire.results)) work.set(kind, count);
   }
 
   /** Returns a sentence for each thing that has stayed broken. */
   brokenSentences({ errors, work }: UsualClients): readonly string[] {
     const { outage, aimed } = this.#round;
-    const lasting = changesServers(outage ?? aimed) ? this.#lastingErrors(work) : [];
+    const lasting = changesServers(outage ?? aimed) ? [...this.#lastingErrors(work)] : [];
+    if (outage?.fault === 'emptied') lasting.push(...this.#lastingLacks);
     return [
       ...[...this.#missing].map((text) => `The fault was over for ${lengthText(this.#timeoutMs)}, and ${text}`),
       ...new Set(lasting.filter((result) => !errors.has(errorKindOf(result))).map(lastingText)),
     ];
+  }
+
+  /**
+   * Says how soon after the outage the background work was back, or else each command of the first round has succeeded.
+   * Call it only if nothing has stayed broken. It returns nothing if the wire shows neither.
+   */
+  workedAgain({ patterns }: UsualClients): Pick<OutageRow, 'hasRecovered' | 'workedAgainMs'> {
+    const successes = this.#wire.results.filter(({ code, atMicros }) => code === null && atMicros >= this.#fromMicros);
+    const times = [...patterns].map((wanted) => successes.find(({ pattern }) => pattern === wanted)?.atMicros);
+    const isShown = times.length > 0 && !times.includes(undefined);
+    const atMicros = this.#returnedMicros ?? (isShown ? Math.max(...(times as number[])) : null);
+    const endedMs = this.#round.outageSteps?.endedMs ?? null;
+    if (atMicros === null || endedMs === null) return {};
+    return { hasRecovered: true, workedAgainMs: Math.max(0, Math.ceil(atMicros / MICROS_PER_MS - endedMs)) };
+  }
+
+  get #ownResults(): readonly CommandResult[] {
+    return this.#round.own.flatMap((passage) => resultsOf(passage, 0));
+  }
+
+  /** The errors for a group or function that no client has brought back. A test's assertions may get them too. */
+  get #lastingLacks(): readonly CommandResult[] {
+    const own = new Set(this.#ownResults.map(({ pattern }) => pattern));
+    const isCured = ({ atMicros }: CommandResult, remedy: RegExp): boolean =>
+      this.#wire
+        .since(atMicros)
+        .some(({ command, code }) => code === null && remedy.test(command.argv.slice(0, 2).join(' ')));
+    return remainingErrors(this.#wire.results).filter((result) => {
+      const lack = lackOf(result);
+      return lack !== undefined && own.has(result.pattern) && !isCured(result, lack.remedy);
+    });
   }
 
   get #fromMicros(): number {
@@ -188,8 +241,13 @@ export class RoundRecovery {
   }
 
   async #awaitAll(usual: Background, started: Started): Promise<boolean> {
-    const { world } = this.#round;
-    const judge = new RecoveryJudge(this.#wire, usual, started, this.#fromMicros);
+    const { world, outage } = this.#round;
+    const judge = new (outage?.fault === 'emptied' ? EmptiedJudge : RecoveryJudge)(
+      this.#wire,
+      usual,
+      started,
+      this.#fromMicros,
+    );
     const ofMachine = (machine: string): string => (world.applications.outside.length > 1 ? ` of '${machine}'` : '');
     await this.#until(() => judge.background().length === 0);
     const problems = judge.background();

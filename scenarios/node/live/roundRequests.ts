@@ -6,12 +6,14 @@ import { flag, text, whole } from '../../../sim/base/schema/parameters.ts';
 import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
 import { patternFormProblem } from '../../../sim/world/client/commands/commandPattern.ts';
 import type { AcceptedFault } from '../sweep/acceptance.ts';
-import { OUTAGE_NAMES } from '../sweep/outages.ts';
+import { OUTAGE_NAMES, type Outage } from '../sweep/outages.ts';
 import type { EveryFaultOptions, SweepFault } from '../sweep/sweepPlan.ts';
 
 /** The faults at a command that leave the sender's process alone, which is all that can be done to a real one. */
-export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'primaryLost'];
-const KINDS: readonly SweepFault[] = [...LIVE_FAULTS, ...OUTAGE_NAMES];
+export const LIVE_FAULTS: readonly CommandFault[] = ['requestLost', 'replyLost', 'delayed', 'primaryLost', 'full'];
+/** `downAtStart` would have to start the caller's process again. */
+export const LIVE_OUTAGES: readonly Outage[] = OUTAGE_NAMES.filter((name) => name !== 'downAtStart');
+const KINDS: readonly SweepFault[] = [...LIVE_FAULTS, ...LIVE_OUTAGES];
 const COUNT_MAX = 1_000_000;
 
 const ACCEPTED_FAULT = object<AcceptedFault>(
@@ -59,11 +61,16 @@ export const ROUND_FIELDS: SchemaFields = {
     min: 1,
     max: 60 * MS_PER_MINUTE,
   }),
+  withinMs: whole(
+    'ms',
+    'how long the tested code may take under `down` and `frozen` (default: 12000, plus twice its time in the first round); with 0 there is no limit, and they end after `timeoutMs`',
+    { max: 60 * MS_PER_MINUTE },
+  ),
   suspended: flag("the caller's clients cannot run while it waits for a reply, as in a blocked event loop"),
   warmUp: flag('begin a round without a fault that keeps the current sweep, for a caller that has restarted'),
 };
 
-export interface RoundRequest extends Omit<EveryFaultOptions, 'accept'> {
+export interface RoundRequest extends Omit<EveryFaultOptions, 'accept' | 'optional'> {
   readonly number?: number;
   readonly accept?: readonly AcceptedFault[];
   readonly timeoutMs?: number;
@@ -78,9 +85,11 @@ export const ROUND_END_FIELDS: SchemaFields = {
     { max: COUNT_MAX },
   ),
   hasRaised: flag('the tested code has ended with an error, so it may not have started its background work'),
+  error: text('the message of that error, for the table of outages'),
 };
 
 export interface RoundEndRequest {
   readonly readers?: number;
   readonly hasRaised?: boolean;
+  readonly error?: string;
 }

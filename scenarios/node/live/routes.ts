@@ -119,7 +119,7 @@ export const ROUTES: readonly ControlRoute[] = [
   {
     method: 'POST',
     path: '/sweep/check',
-    summary: "After the round's assertions, find out whether a client has hung or has not recovered",
+    summary: "After the round's assertions, find out whether a client was too slow, has hung or has not recovered",
     takes: {},
     returns: 'RoundChecked',
     handle: (live) => live.sweep.check(),

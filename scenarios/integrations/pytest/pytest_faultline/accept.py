@@ -9,7 +9,7 @@ from typing import TypedDict
 
 from .command import FaultlineError
 
-OUTAGES = ("restarted", "resetTwice", "demoted", "silent", "resharded")
+OUTAGES = ("restarted", "resetTwice", "demoted", "silent", "resharded", "down", "frozen", "emptied")
 
 _KEYS = ("fault", "at", "script", "from_seconds", "error", "reason")
 
@@ -21,7 +21,7 @@ class _Required(TypedDict):
 class Accept(_Required, total=False):
     """A failure that `every_fault` accepts. `at` is a pattern of `at_command`; `error` is searched in the message.
 
-    An entry without `fault` needs `error`, and matches only failed recoveries.
+    An entry without `fault` needs `error`, and matches only a failed recovery or a block that is too slow.
     """
 
     fault: str
@@ -54,7 +54,7 @@ class Entry:
     def staleness(self) -> str:
         """Says why the entry has matched no failure."""
         if self.fault is None:
-            why = "Without `fault`, it matches only a failed recovery. If the bug is fixed, remove the entry."
+            why = "Without `fault`, it matches only `Unrecovered` and `TooSlow`. If the bug is fixed, remove the entry."
             return f"{self.name} (any fault) matches no failure.\n{why}"
         if self.other_errors:
             why = f"Its fault failed with another error: {self.other_errors[0]}"

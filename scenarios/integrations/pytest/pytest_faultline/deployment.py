@@ -1,6 +1,7 @@
 """What a test can do with its deployment, through the control API."""
 
 import json
+import math
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -23,7 +24,7 @@ Address = tuple[str, int]
 # A proxy from the environment cannot reach this machine's loopback interface.
 _OPENER = build_opener(ProxyHandler({}))
 _AT_COMMAND = "atCommand"
-_KINDS = ("requestLost", "replyLost", "delayed", "primaryLost", *OUTAGES)
+_KINDS = ("requestLost", "replyLost", "delayed", "primaryLost", "full", *OUTAGES)
 # The largest `repeats` that the control API accepts.
 _REPEATS_MAX = 1_000_000
 
@@ -35,6 +36,15 @@ def _address(text: str) -> Address:
 
 def _ms(seconds: float | None) -> int | None:
     return None if seconds is None else round(seconds * 1000)
+
+
+def _within_ms(seconds: float | None) -> int | None:
+    """JSON has no infinity, so the control API takes 0 for it."""
+    if seconds is None:
+        return None
+    if not isinstance(seconds, (int, float)) or not seconds > 0:
+        raise FaultlineError(f"every_fault: within must be a positive number of seconds or math.inf, not {seconds!r}")
+    return 0 if seconds == math.inf else max(1, round(seconds * 1000))
 
 
 @dataclass(frozen=True)
@@ -125,10 +135,10 @@ class Faultline:
         seconds: float | None = None,
         client: str | None = None,
     ) -> None:
-        """Arms `requestLost`, `replyLost`, `delayed` or `primaryLost` for the next match of a pattern like `SET a:*`.
+        """Arms a fault for the next match of a pattern like `SET a:*`. The test fails if no such command comes.
 
-        `nth` picks a later match, `seconds` is the length of a delay, and `client` names one outside client. The test
-        fails if no such command comes.
+        The fault is `requestLost`, `replyLost`, `delayed`, `primaryLost` or `full`. `nth` picks a later match,
+        `seconds` is the length of `delayed` or `full`, and `client` names one outside client.
         """
         __tracebackhide__ = True
         parameters = {"command": pattern, "fault": fault, **({} if nth is None else {"nth": nth})}
@@ -144,6 +154,8 @@ class Faultline:
         accept: Iterable[Accept] = (),
         recovery: bool = True,
         timeout: float = 10,
+        within: float | None = None,
+        optional: bool = False,
     ) -> Iterator[Fault]:
         """Yields a round without a fault, one for each fault at each command of its `with` block, and the outages.
 
@@ -151,18 +163,25 @@ class Faultline:
         alike, `repeats` are tried, or all with `None`. After a round that fails, the test is called again with fresh
         fixtures, and the loop resumes. `accept` lists the failures that do not fail the test. `recovery` checks on the
         wire that the clients recover. `timeout` is how long one may hang or stay away, in seconds.
+
+        `within` is how long the block may take while Redis is down or frozen: by default 12 s plus twice its usual
+        time, and any time with `math.inf`. `optional` says that Redis is only a cache, so the block must never raise.
         """
         __tracebackhide__ = True
         entries = entries_of(accept)
         if entries and self._loops() is self._own_loops:
             raise FaultlineError("every_fault: accept needs the fixture `faultline` or `faultline_session`")
+        wanted = _KINDS if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds)
+        if "downAtStart" in wanted:
+            raise FaultlineError("every_fault: downAtStart starts a program again, which only simulate() can do")
         options = {
-            "kinds": _KINDS if kinds is None else [kinds] if isinstance(kinds, str) else list(kinds),
+            "kinds": wanted,
             "lengthsMs": None if lengths is None else [_ms(seconds) for seconds in lengths],
             "repeats": _REPEATS_MAX if repeats is None else repeats,
             "accept": [one.place for one in entries] or None,
             "recovery": recovery,
             "timeoutMs": _ms(timeout),
+            "withinMs": _within_ms(within),
             "suspended": is_in_event_loop(),
         }
 
@@ -171,7 +190,7 @@ class Faultline:
             if entries:
                 # The simulator rejects a malformed entry now. Otherwise, the first round's reset discards this one.
                 self._request("/sweep/begin", options)
-            return Sweep(options, entries, len(self.state()["clients"]), self.saved_run)
+            return Sweep(options, entries, len(self.state()["clients"]), self.saved_run, optional)
 
         caller = sys._getframe(1)
         sweep = self._loops().open((caller.f_code.co_filename, caller.f_lineno), create)

@@ -14,6 +14,7 @@ class Failure:
     message: str
     story: list[str]
     is_recovery: bool
+    is_slow: bool
     another: str = ""
     """The message of a second round with the same fault, which shows the numbers that vary."""
     recording: str = ""
@@ -25,7 +26,7 @@ class Failure:
 
     @property
     def likeness(self) -> tuple[object, ...]:
-        """Equal for failures that are listed once. A client that stays broken is one, whatever has broken it."""
-        if self.is_recovery:
+        """Equal for failures that are listed once. A broken or slow client is one, whichever faults show it."""
+        if self.is_recovery or self.is_slow:
             return (self.pattern,)
         return *(self.planned.get(name) for name in ("kind", "pattern", "atAnyId", "script")), self.place, self.pattern

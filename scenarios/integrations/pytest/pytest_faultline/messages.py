@@ -39,6 +39,7 @@ _NEAR_SECONDS = 24 * 3600
 _UNITS_PER_SECOND = (1, 10**3, 10**6, 10**9)
 # A number with fewer digits is not worth another round to see whether it varies.
 _MEASURED_DIGITS_MIN = 6
+_PRINTABLE_LENGTH_MAX = 100
 
 
 def _headline(error: BaseException) -> str:
@@ -49,6 +50,11 @@ def _headline(error: BaseException) -> str:
         lines = []
     values = [line for line in lines[1:] if isinstance(error, AssertionError) and line.startswith("assert ")]
     return ": ".join([type(error).__name__, *(line.rstrip() for line in [*lines[:1], *values[:1]])])
+
+
+def printable_headline(error: BaseException) -> str:
+    """The start of the message, for a table. pytest-xdist cannot send a report that has a surrogate."""
+    return "".join(one if one.isprintable() else "?" for one in _headline(error)[:_PRINTABLE_LENGTH_MAX])
 
 
 def message_of(error: BaseException) -> str:

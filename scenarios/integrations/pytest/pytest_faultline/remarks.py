@@ -6,7 +6,7 @@ from .accept import OUTAGES
 from .fault import Json
 
 _NEW_CONNECTION = " for a connection that the block opens (use each client before the block)"
-_OF_FAULT = re.compile(rf"({'|'.join([*OUTAGES, 'primaryLost'])})((?:, since| for) .*)")
+_OF_FAULT = re.compile(rf"({'|'.join([*OUTAGES, 'primaryLost', 'full'])})((?:, since| for) .*)")
 
 
 def _listed(words: list[str]) -> str:

@@ -8,18 +8,19 @@ If code follows the loop, the last call also repeats the rounds that earlier cal
 import contextlib
 import os
 import sys
+import time
 from collections.abc import Callable, Iterator
 
 from .accept import Entry
 from .command import FaultlineError
 from .failure import Failure
-from .fault import Fault, Hung, Json, Misuse, Request, Unanswerable, Unrecovered, misuse
+from .fault import Fault, Hung, Json, Misuse, Request, TooSlow, Unanswerable, Unrecovered, misuse
 from .loop_site import Stack, has_code_after_loop, place_in_loop, stack_of
 from .messages import is_match, may_vary, message_of
-from .origins import contexts, packages_of, reachable
+from .origins import contexts, reachable
 from .pools import Pools
 from .remarks import Remarks
-from .verdicts import is_stop
+from .verdicts import is_stop, is_timeout
 
 _UNFELT_HINT = " (use the client in the round, before `with fault`)"
 
@@ -29,11 +30,11 @@ def counted(count: int, noun: str) -> str:
 
 
 def _matches(entry: Entry, error: BaseException) -> bool:
-    """Only an entry with `error` matches a failed recovery, and one without `fault` matches nothing else."""
+    """Only an entry with `error` matches a failed recovery, and one without `fault` only that or a wait."""
     is_recovery = isinstance(error, Unrecovered)
     if entry.error is None:
         return not is_recovery
-    return (is_recovery or entry.fault is not None) and is_match(entry.error, error)
+    return (is_recovery or isinstance(error, TooSlow) or entry.fault is not None) and is_match(entry.error, error)
 
 
 def _accepts(covering: list[Entry], error: BaseException) -> bool:
@@ -48,12 +49,21 @@ def _accepts(covering: list[Entry], error: BaseException) -> bool:
 class Sweep:
     """The state of one loop, from which the plugin judges and describes the test."""
 
-    def __init__(self, options: Json, entries: list[Entry], clients: int, saved_run: Callable[[], str]) -> None:
+    def __init__(
+        self, options: Json, entries: list[Entry], clients: int, saved_run: Callable[[], str], is_optional: bool
+    ) -> None:
         self.saved_run = saved_run
         self.entries = entries
         self.failures: list[Failure] = []
         self.is_running = False
         """Whether the current call of the test has begun the loop, and not reached its end."""
+        self.table: list[str] = []
+        """The lines of the table of the outages so far."""
+        self.is_finished = False
+        """Whether an exception that is no failure has ended the last round, and the test has no code after the loop."""
+        self._is_optional = is_optional
+        self._usual_seconds = 0.0
+        """How long the loop's body has taken without a fault."""
         self._options = options
         self._clients = clients
         self._plan: Json = {}
@@ -108,9 +118,16 @@ class Sweep:
         while True:
             reset()
             is_outage = "number" in begin and begin["number"] > self._plan["faults"] - self._plan["outages"]
-            fault = self._round = Fault(request, begin, self._pools if is_outage else None)
-            self._stack = stack_of(sys._getframe(1))
-            yield fault
+            pools, patience = (
+                self._pools if is_outage else None,
+                self._options["timeoutMs"] / 1000 + 2 * self._usual_seconds,
+            )
+            fault = self._round = Fault(request, begin, pools, is_optional=self._is_optional, patience=patience)
+            self._stack, began = stack_of(sys._getframe(1)), time.monotonic()
+            try:
+                yield fault
+            finally:
+                fault._watchdog.stop()
             if fault._entries == 0:
                 misuse("a round never entered `with fault`, so its fault was not tried")
             if fault._result is None:
@@ -120,7 +137,7 @@ class Sweep:
             for entry in self._end_round(fault):
                 entry.has_passed = True
             if "number" not in begin:
-                self._pools = fault._pools
+                self._pools, self._usual_seconds = fault._pools, time.monotonic() - began
             else:
                 self._unsure = []
                 self._verdicts.setdefault(begin["number"], "passed")
@@ -130,6 +147,11 @@ class Sweep:
                 break
             begin = {"number": number}
         self.is_running, self._has_ended, self._needs_all = False, True, False
+
+    def stop_watching(self) -> None:
+        """Call it when the test's call has ended, since a loop that is left need not close its generator."""
+        if self._round is not None:
+            self._round._watchdog.stop()
 
     def _next_number(self) -> int | None:
         if self._unsure:
@@ -141,6 +163,7 @@ class Sweep:
     def _end_round(self, fault: Fault) -> list[Entry]:
         """Returns the entries that cover its fault."""
         self._round, self._stack = None, {}
+        self.table = self.table if fault._table is None else fault._table
         self._remarks.add_round(fault._result or {})
         if fault._planned is None:
             return []
@@ -159,22 +182,25 @@ class Sweep:
         fault = self._round
         if fault is None or fault._planned is None or fault._result is None or is_stop(error):
             return False
-        if any(isinstance(one, Misuse) or "pytest_timeout" in packages_of(one) for one in reachable(error, contexts)):
+        if is_timeout(error) or any(isinstance(one, Misuse) for one in reachable(error, contexts)):
             return False
         if (place := place_in_loop(error, self._stack)) is None:
             self._is_outside = True
             return False
-        self._needs_all |= has_code_after_loop(error, self._stack)
-        has_ended_body = not isinstance(error, (Unanswerable, Hung, Unrecovered))
+        has_more_code, is_excused = has_code_after_loop(error, self._stack), fault._excuses(error)
+        self._needs_all |= has_more_code
+        has_ended_body = not is_excused and not isinstance(error, (Unanswerable, Hung, Unrecovered, TooSlow))
         if isinstance(error, Unanswerable) and error.__cause__ is not None:
             error = error.__cause__
             place = place_in_loop(error, self._stack) or place
-        errors = [error]
+        errors = [] if is_excused else [error]
         # An accepted error must not hide what the wire shows.
         with contextlib.suppress(FaultlineError):
             errors += [one for one in fault._wire_failures() if one is not error]
         story, covering = fault._story(self._clients), self._end_round(fault)
-        unmatched = [one for one in errors if not _accepts(covering, one)]
+        # A client that is slow in both outages is one failure, which the entry for `frozen` accepts.
+        for_waits = [one for one in self.entries if one in covering or one.fault == "frozen"]
+        unmatched = [one for one in errors if not _accepts(for_waits if isinstance(one, TooSlow) else covering, one)]
         number = fault._begin["number"]
         self._completed.discard(number)
         self.is_running = False
@@ -182,6 +208,13 @@ class Sweep:
             for failure, other in zip(self._unsure, unmatched, strict=False):
                 failure.another = message_of(other)
             self._unsure = []
+        elif not errors:
+            self._verdicts.setdefault(number, "passed")
+            for entry in covering:
+                entry.has_passed = True
+            if self.is_complete and not has_more_code:
+                self._in_call.add(number)
+                self.is_finished = self._has_ended = True
         elif not unmatched:
             self._verdicts[number] = "accepted"
             if has_ended_body:
@@ -189,7 +222,14 @@ class Sweep:
         elif not fault._is_void:
             self._verdicts[number] = "failed"
             found = [
-                Failure(fault._planned, place, message_of(one), story, isinstance(one, Unrecovered))
+                Failure(
+                    fault._planned,
+                    place,
+                    message_of(one),
+                    story,
+                    isinstance(one, Unrecovered),
+                    isinstance(one, TooSlow),
+                )
                 for one in unmatched
             ]
             self.failures += found
@@ -198,7 +238,7 @@ class Sweep:
         return True
 
     def summary(self) -> str:
-        """The headline of a loop that has passed, and a line for each kind of remark."""
+        """The headline of a loop that has passed, a line for each kind of remark, and the table of outages."""
         swept, passed = self._swept, self._count("passed")
         if passed < self._tried:
             _, _, commands = swept.partition(" at ")
@@ -207,7 +247,7 @@ class Sweep:
             reasons = "; ".join(dict.fromkeys(" ".join(entry.reason.split()) for entry in self.entries))
             swept += f"; accepted {counted(self.accepted, 'failure')} ({reasons})"
         lost = self._tried - len(self._in_call)
-        return "\n".join([f"{swept}.", *self._remarks.lines(counted(lost, "round") if lost else None)])
+        return "\n".join([f"{swept}.", *self._remarks.lines(counted(lost, "round") if lost else None), *self.table])
 
     @property
     def _swept(self) -> str:

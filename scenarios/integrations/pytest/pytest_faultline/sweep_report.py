@@ -12,10 +12,15 @@ from .sweep import Sweep, counted
 _SHOWN_MAX = 5
 _LINE_LENGTH_MAX = 600
 _RECOVERY = "Only an entry whose `error` matches accepts a failed recovery. `recovery=False` turns the check off."
+_SLOW = (
+    "Bound the client's wait. In redis-py, each retry waits for a whole timeout again, so set all three:\n"
+    "  socket_timeout=1, socket_connect_timeout=1, retry=Retry(ConstantBackoff(0.5), 2)\n"
+    "`within` changes the limit, and `within=math.inf` suits a worker that should wait."
+)
 
 
 def _place(alike: list[Failure]) -> dict[str, object]:
-    """The narrowest keys of an entry that cover these faults. Those of a failed recovery can differ in any way."""
+    """The narrowest keys of an entry that cover these faults. Those of a broken or slow client can differ."""
     first = alike[0].planned
 
     def common(name: str) -> str | None:
@@ -54,6 +59,7 @@ def _block(number: int, alike: list[Failure], start: Path) -> str:
         *first.story[1:],
         first.recording,
         *([_RECOVERY] if first.is_recovery else []),
+        *([_SLOW] if first.is_slow else []),
         "To accept it, add this to `accept`, with a reason:",
         f"  {{{entry}}},",
     ]

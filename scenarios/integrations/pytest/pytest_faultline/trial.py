@@ -67,6 +67,8 @@ class Trial:
     def end_call(self, error: BaseException | None) -> bool:
         """Returns whether the body has raised nothing."""
         self.is_calling, self._raised = False, error or unittest_error(self.item)
+        for sweep in self.loops.sweeps:
+            sweep.stop_watching()
         self.has_recorded_failure |= _has_soft_failure()
         return self._raised is None
 
@@ -119,12 +121,14 @@ class Trial:
         )
 
     def _resume(self, call: Call, report: pytest.TestReport) -> Call:
-        """Returns the next call, or what has prevented it."""
+        """Returns the next call, or what has prevented it or made it needless."""
         if self._first_failure is None and any(sweep.failures for sweep in self.loops.sweeps):
             self._first_failure = call, report.sections
         prepared = guarded(self._save)
         if prepared.excinfo is not None:
             return prepared
+        if self.loops.latest is not None and self.loops.latest.is_finished:
+            return guarded(self.check_loads)
         # The debugger needs the fixtures of the failure.
         if self._first_failure is not None and self.item.config.getoption("usepdb", False):
             self._notes.append("With --pdb, every_fault stops at the first failure.")
@@ -177,7 +181,8 @@ class Trial:
             has_entries = any(sweep.entries for sweep in sweeps)
             refusal = [_RECORDED] if is_recorded and has_entries else []
             listed = sweep_report(sweeps, self._recordings, self.item.config.invocation_params.dir, not is_recorded)
-            if paragraphs := [*listed, *self._notes, *refusal, *ending]:
+            tables = ["\n".join(sweep.table) for sweep in sweeps if sweep.table]
+            if paragraphs := [*listed, *self._notes, *refusal, *ending, *tables]:
                 _add_section(report, "\n\n".join(paragraphs))
         elif last.excinfo is None:
             summaries = [(PROPERTY, sweep.summary()) for sweep in sweeps]

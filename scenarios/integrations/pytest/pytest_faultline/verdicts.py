@@ -2,11 +2,17 @@
 
 import re
 import unittest
+from typing import TYPE_CHECKING
 
 import pytest
 
 from .command import FaultlineError
 from .origins import CLIENTS, causes, contexts, is_standard, members, packages_of, reachable
+
+if TYPE_CHECKING:
+    from _pytest.outcomes import Failed as Failed
+else:
+    Failed = pytest.fail.Exception
 
 # What Python raises for a mistake in a program. A subclass is an error that someone has chosen to raise.
 _MISTAKES = frozenset(
@@ -52,6 +58,11 @@ def is_failure(error: BaseException) -> bool:
     return any(isinstance(one, checks) for one in reachable(error, contexts)) or any(
         map(_is_mistake, reachable(error, causes))
     )
+
+
+def is_timeout(error: BaseException) -> bool:
+    """Whether pytest-timeout has raised the exception, or one of its contexts."""
+    return any("pytest_timeout" in packages_of(one) for one in reachable(error, contexts))
 
 
 def is_stop(error: BaseException) -> bool:
