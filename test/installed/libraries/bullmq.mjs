@@ -1,7 +1,7 @@
-import { broken, guarantee, quiet, sweep } from './sweep.mjs';
+import { broken, guarantee, quiet, sweep, waits } from './sweep.mjs';
 import { FlowProducer, Queue } from 'bullmq';
 
-const accept = [broken('replyLost', 'EXEC', 'the flow was added')];
+const accept = [broken('replyLost', 'EXEC', 'the flow was added'), waits()];
 
 sweep('BullMQ adds a flow whole, but can fail although it has added it', {}, async (sim) => {
   const options = { connection: { url: sim.url } };

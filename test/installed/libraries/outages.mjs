@@ -2,7 +2,7 @@
  * Each library is opened before an outage, and must do its ordinary work again afterwards. The libraries' own tests
  * open their workers inside the function, so a later call there gets new connections.
  */
-import { quiet } from './sweep.mjs';
+import { quiet, waits } from './sweep.mjs';
 import { test } from 'node:test';
 import BeeQueue from 'bee-queue';
 import Bottleneck from 'bottleneck';
@@ -21,9 +21,19 @@ import RedisSMQ from 'rsmq';
 import { lock } from 'simple-redis-mutex';
 
 const OUTAGES = ['restarted', 'resetTwice', 'demoted', 'silent', 'resharded'];
+const LATER_OUTAGES = ['down', 'frozen', 'emptied'];
 const ALL = ['standalone', 'sentinel', 'cluster'];
 /** The timeout exceeds the time for which a worker blocks. The detector makes idle subscribers follow a failover. */
 const WATCHFUL = { socketTimeout: 15_000, failoverDetector: true };
+/** What a sweep advises for a client that lets its callers wait. */
+const BOUNDED = {
+  socketTimeout: 5000,
+  commandTimeout: 2000,
+  maxRetriesPerRequest: 0,
+  retryStrategy: (times) => Math.min(times * 100, 2000),
+};
+/** The libraries whose calls must not wait with those options. The others wait for a job, or have another client. */
+const PROMPT = new Set(['bottleneck', 'rate-limiter-flexible', 'redis-semaphore', 'redlock', 'rolling-rate-limiter']);
 /** What Bull and BullMQ require of a worker's connection. */
 const PATIENT = { maxRetriesPerRequest: null, enableReadyCheck: false };
 
@@ -48,7 +58,10 @@ const jobs = (sim) => {
   return [async ({ id }) => void done.add(id), roundTrip];
 };
 
-/** `open` returns the function to sweep. `accept` has the known failures of each deployment. */
+/**
+ * `open` returns the function to sweep. `accept` has the known failures of each deployment, and under `later` those of
+ * `LATER_OUTAGES`.
+ */
 const recovers = (name, deployments, accept, open) => {
   for (const deployment of deployments)
     test(`${name} on ${deployment}`, () =>
@@ -57,20 +70,29 @@ const recovers = (name, deployments, accept, open) => {
         await work();
         await sim.everyFault(work, { kinds: OUTAGES, accept: accept[deployment] ?? [] });
       }));
+  test(`${name} with a server that is down, frozen or emptied`, () =>
+    simulate({ deployment: 'standalone', saveTo: null }, async (sim) => {
+      const [bounds, limit] = PROMPT.has(name) ? [BOUNDED, {}] : [{}, { withinMs: Infinity }];
+      const work = await open(sim, (options) => ioredis(sim, 'standalone', { ...bounds, ...options }), 'standalone');
+      await work();
+      await sim.everyFault(work, { kinds: LATER_OUTAGES, accept: accept.later ?? [], ...limit });
+    }));
 };
 
 const lostScripts = (...faults) =>
-  faults.map((fault) => ({ fault, error: /all 7 calls failed with NOSCRIPT/, reason: 'scripts are loaded only once' }));
+  faults.map((fault) => ({ fault, error: / 7 calls .* NOSCRIPT/, reason: 'scripts are loaded only once' }));
 const ASKING_CRASH = [{ fault: 'resharded', error: /^Connection is closed/, reason: 'ioredis does not catch ASKING' }];
 const SUBSCRIBER_FLOOD = [
   { fault: 'restarted', error: /connection attempts failed/, reason: "ioredis's cluster subscriber does not pause" },
 ];
-const MUTEX_CRASH = [
-  { fault: 'resetTwice', error: /ECONNRESET/, reason: 'lock does not catch its attempts' },
-  { fault: 'restarted', error: /^Command timed out/, reason: 'lock does not catch its attempts' },
-];
+const mutexCrash = (fault, error) => ({ fault, error, reason: 'lock does not catch its attempts' });
+const MUTEX = {
+  standalone: [mutexCrash('resetTwice', /ECONNRESET/), mutexCrash('restarted', /^Command timed out/)],
+  later: [mutexCrash('down', /^Command timed out/)],
+};
+const BEE_QUEUE = { standalone: lostScripts('restarted'), later: lostScripts('down', 'emptied') };
 
-recovers('bee-queue', ['standalone'], { standalone: lostScripts('restarted') }, async (sim) => {
+recovers('bee-queue', ['standalone'], BEE_QUEUE, async (sim) => {
   const [handle, roundTrip] = jobs(sim);
   const queue = await quiet(new BeeQueue('mail', { redis: { url: sim.url } })).ready();
   queue.process(({ data }) => handle(data));
@@ -107,6 +129,7 @@ const IDLE_WORKER = { error: /did not (succeed again|return)/, reason: 'the work
 const GROUPMQ = {
   standalone: [...lostScripts('restarted'), IDLE_WORKER],
   sentinel: [...lostScripts('restarted', 'demoted', 'silent'), IDLE_WORKER],
+  later: [...lostScripts('down', 'emptied'), IDLE_WORKER],
 };
 
 recovers('groupmq', ['standalone', 'sentinel'], GROUPMQ, async (sim, connect) => {
@@ -146,7 +169,7 @@ recovers('redis-semaphore', ALL, {}, (_, connect) => {
   };
 });
 
-recovers('redlock', ALL, {}, (_, connect) => {
+recovers('redlock', ALL, { later: [waits({ reason: 'it makes ten more attempts' })] }, (_, connect) => {
   const redlock = new Redlock([connect()]).on('clientError', () => {});
   return async () => (await redlock.lock('file', 10_000)).unlock();
 });
@@ -170,7 +193,7 @@ recovers('rsmq', ['standalone'], {}, async (sim) => {
   };
 });
 
-recovers('simple-redis-mutex', ['standalone'], { standalone: MUTEX_CRASH }, async (sim) => {
+recovers('simple-redis-mutex', ['standalone'], MUTEX, async (sim) => {
   const client = await quiet(createClient({ url: sim.url })).connect();
   return async () => (await lock(client, 'file', { timeout: 10_000 }))();
 });

@@ -1,5 +1,10 @@
-import { connect, guarantee, sweep } from './sweep.mjs';
+import { connect, guarantee, sweep, waits } from './sweep.mjs';
 import { Mutex } from 'redis-semaphore';
+
+const accept = [
+  { fault: 'full', error: /^OOM command not allowed/, reason: 'acquire passes an error of Redis to its caller' },
+  waits({ fault: 'frozen' }),
+];
 
 // The faults are shorter than the lock's timeout of 10 s. The README documents that a lock can be lost.
 sweep('a mutex of redis-semaphore has one holder', { machines: ['a', 'b'] }, async (sim) => {
@@ -13,5 +18,5 @@ sweep('a mutex of redis-semaphore has one holder', { machines: ['a', 'b'] }, asy
       holders--;
       await mutex.release();
     });
-  await sim.everyFault(() => Promise.all([hold('a'), hold('b')]), { lengthsMs: [200, 3000] });
+  await sim.everyFault(() => Promise.all([hold('a'), hold('b')]), { lengthsMs: [200, 3000], accept });
 });

@@ -1,4 +1,4 @@
-import { broken, connect, guarantee, quiet, sweep } from './sweep.mjs';
+import { broken, connect, guarantee, quiet, sweep, waits } from './sweep.mjs';
 import { Redis } from 'ioredis';
 import Redlock from 'redlock';
 
@@ -14,7 +14,9 @@ const contend =
         if (lock !== null) locks.push(lock);
         guarantee(locks.filter(({ expiration }) => expiration > Date.now()).length <= 1, 'two valid locks');
       });
-    await sim.everyFault(() => Promise.all([acquire('a', 100), acquire('b', 15_000)]), { accept });
+    await sim.everyFault(() => Promise.all([acquire('a', 100), acquire('b', 15_000)]), {
+      accept: [...accept, waits()],
+    });
   };
 const machines = ['a', 'b'];
 

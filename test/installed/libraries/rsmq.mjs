@@ -1,7 +1,7 @@
-import { broken, guarantee, sweep } from './sweep.mjs';
+import { broken, guarantee, sweep, waits } from './sweep.mjs';
 import RedisSMQ from 'rsmq';
 
-const accept = [broken('delayed', 'EVAL rsmq:mail', 'the time is read in an earlier command')];
+const accept = [broken('delayed', 'EVAL rsmq:mail', 'the time is read in an earlier command'), waits()];
 
 sweep('RSMQ gives a message to two recipients after a long delay', {}, async (sim) => {
   const [first, second] = [1, 2].map(() => new RedisSMQ({ ...sim.nodes[0] }));

@@ -1,8 +1,8 @@
-import { broken, guarantee, quiet, sweep } from './sweep.mjs';
+import { broken, guarantee, quiet, sweep, waits } from './sweep.mjs';
 import { createClient } from 'redis';
 import { tryLock } from 'simple-redis-mutex';
 
-const accept = [broken('delayed', 'INCR', 'the token is taken in a later command')];
+const accept = [broken('delayed', 'INCR', 'the token is taken in a later command'), waits({ fault: 'frozen' })];
 
 sweep('simple-redis-mutex issues fencing tokens out of order after a delay', {}, async (sim) => {
   const [first, second] = await Promise.all([1, 2].map(() => quiet(createClient({ url: sim.url })).connect()));

@@ -21,5 +21,12 @@ export const supervise = async (sim, machine, start) => {
 /** Returns an entry of `accept` for a fault that breaks the guarantee, and does nothing else. */
 export const broken = (fault, at, reason) => ({ fault, at, error: new RegExp(`^${BROKEN}`), reason });
 
+/** Returns an entry of `accept` for a client with default options. `outages.mjs` tries those that bound the wait. */
+export const waits = (more = {}) => ({
+  error: /^While Redis was away, a call waited more than 12 s/,
+  reason: 'by default, the client lets its callers wait',
+  ...more,
+});
+
 export const sweep = (title, options, body) =>
   test(title, () => simulate({ deployment: 'standalone', saveTo: null, ...options }, body));
