@@ -1,5 +1,5 @@
 /**
- * After each outage of a sweep, ioredis and node-redis must be in the same state in the simulation as on real
+ * During and after each outage of a sweep, ioredis and node-redis must be in the same state in the simulation as on real
  * redis-server: they work, reject with the same error, hang, or have lost their subscription.
  */
 import { execFile } from 'node:child_process';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { type OptionsName, type ProbeName, WORKS, openProbe } from '../support/outages/probes.ts';
-import { type RealOutage, type RealShape, withRealOutage } from '../support/outages/realOutages.ts';
+import { type RealOutage, type RealShape, together, withRealOutage } from '../support/outages/realOutages.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
@@ -16,6 +16,12 @@ const MAIN = join(import.meta.dirname, '../support/outages/main.mjs');
 const RECOVERY_MS_MAX = 120_000;
 /** How long a client that stays broken in the simulation must stay broken here. */
 const BROKEN_MS = fewerInCi(20_000, 500);
+/** The same for a first call, where the simulation awaits it only briefly. */
+const HANGING_MS: Partial<Record<RealOutage, number>> = {
+  down: Math.min(BROKEN_MS, 12_000),
+  frozen: Math.min(BROKEN_MS, 12_000),
+  loading: 300,
+};
 
 type Outcomes = Record<string, { readonly first: string | undefined; readonly last: string | undefined }>;
 
@@ -32,9 +38,11 @@ const simulated = async (shape: RealShape, outage: RealOutage, names: readonly P
 const compare = async (shape: RealShape, outage: RealOutage, names: readonly ProbeName[]): Promise<void> => {
   const expected = await simulated(shape, outage, names);
   const limitMs = (name: string, which: 'first' | 'last'): number =>
-    expected[name]?.[which] === 'hangs' || (which === 'last' && expected[name]?.last !== WORKS)
-      ? BROKEN_MS
-      : RECOVERY_MS_MAX;
+    which === 'first' && expected[name]?.first === 'hangs'
+      ? (HANGING_MS[outage] ?? BROKEN_MS)
+      : which === 'last' && expected[name]?.last !== WORKS
+        ? BROKEN_MS
+        : RECOVERY_MS_MAX;
   await withRealOutage(shape, outage, async (place, inject) => {
     const probes = await Promise.all(names.map((name) => openProbe(name, place)));
     try {
@@ -65,16 +73,24 @@ const UNPROBED: readonly ProbeName[] = [
   'node-redis noKeepAlive subscriber',
   'node-redis tuned subscriber',
 ];
+const OF_ALL_SERVERS = ['down', 'frozen', 'full', 'emptied'] as const;
+const OF_ONE_SERVER = [...OF_ALL_SERVERS, 'loading'] as const;
 const NIGHTLY = { tags: 'nightly' };
-
-/** Waits for all, so that no server outlives a failure. */
-const together = async (comparisons: readonly Promise<void>[]): Promise<void> => {
-  await Promise.allSettled(comparisons);
-  await Promise.all(comparisons);
-};
 
 requireRedis(() => {
   test('clients of an endpoint end in the same state after demoted', () => compare('managed', 'demoted', USUAL));
+
+  test('clients of a server that is down, frozen, full, emptied or loading get the same, and recover alike', () =>
+    together(OF_ONE_SERVER.map((outage) => compare('standalone', outage, probesWith(['default'])))));
+
+  // Their timeout of 2 s bounds real time, and the redis-cli calls of a concurrent case could use it up.
+  test.for(OF_ONE_SERVER)('clients with bounded waits get the same from a server that is %s', NIGHTLY, (outage) =>
+    compare('standalone', outage, probesWith(['bounded'])),
+  );
+
+  test.for(OF_ALL_SERVERS)('writers get the same from a Sentinel group or a cluster that is %s', NIGHTLY, (outage) =>
+    together([compare('sentinel', outage, WRITERS), compare('cluster', outage, WRITERS)]),
+  );
 
   test.for(['restarted briefly', 'restarted'] as const)('clients end in the same state after %s', NIGHTLY, (outage) =>
     together([

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster, Redis } from 'ioredis';
 import { createClient, createCluster, createSentinel } from 'redis';
+import { ADVISED } from '../../../scenarios/node/script/everyFault/advisedOptions.ts';
 
 interface Address {
   readonly host: string;
@@ -17,7 +18,10 @@ export type Place =
 const ignore = (): void => {};
 const backoff = (times: number): number => Math.min(times * 100, 2000);
 
-/** The options of ioredis and of node-redis. `tuned` has what a sweep advises, and `impatient` gives up after 30 s. */
+/**
+ * The options of ioredis and of node-redis. `tuned` has what a sweep advises for a client that stays broken, and
+ * `bounded` what it advises for one that lets its callers wait. `impatient` gives up after 30 s.
+ */
 const OPTIONS = {
   default: [{}, {}],
   noKeepAlive: [{ keepAlive: 0 }, { socket: { keepAlive: false } }],
@@ -28,6 +32,19 @@ const OPTIONS = {
       reconnectOnError: (error: Error) => error.message.includes('READONLY') && (2 as const),
     },
     { pingInterval: 1000, socket: { socketTimeout: 5000, reconnectStrategy: backoff } },
+  ],
+  bounded: [
+    {
+      socketTimeout: ADVISED.socketTimeout.value,
+      commandTimeout: ADVISED.commandTimeout.value,
+      maxRetriesPerRequest: ADVISED.maxRetriesPerRequest.value,
+      retryStrategy: backoff,
+    },
+    {
+      disableOfflineQueue: true,
+      pingInterval: ADVISED.pingInterval.value,
+      socket: { socketTimeout: ADVISED.socketTimeout.value, reconnectStrategy: backoff },
+    },
   ],
   impatient: [
     { retryStrategy: (times: number) => (times > 60 ? null : 500) },

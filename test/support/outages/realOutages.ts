@@ -9,7 +9,10 @@ import { TcpProxy } from '../tcpProxy.ts';
 import { KEY, type Place } from './probes.ts';
 
 export type RealShape = 'standalone' | 'managed' | 'sentinel' | 'cluster';
-export type RealOutage = 'restarted briefly' | 'restarted' | 'resetTwice' | 'demoted' | 'silent' | 'resharded';
+/** `loading` is the short restart, with a call while the server replies LOADING. */
+export type RealOutage =
+  | ('restarted briefly' | 'restarted' | 'loading' | 'resetTwice' | 'demoted' | 'silent' | 'resharded')
+  | ('down' | 'frozen' | 'full' | 'emptied');
 
 /** Injects the outage, calls `call` at the point where a sweep calls its function, and resolves when both are over. */
 type Inject = (call: () => Promise<void>) => Promise<void>;
@@ -22,6 +25,18 @@ const WAIT_MS_MAX = 120_000;
 /** A sweep gives the clients at most this long to reconnect before the call. */
 const RECONNECT_MS = 10_000;
 const ASK_MS = 850;
+/** A sweep calls its function this long after it has terminated the servers. */
+const STOPPING_MS = 150;
+const HANDSHAKE_MS = 500;
+/** With these settings and keys, a server loads for minutes, and replies meanwhile. */
+const SLOW_LOAD: readonly string[] = ['--key-load-delay', '2000', '--loading-process-events-interval-bytes', '1024'];
+const POPULATE = "for key = 1, 50000 do redis.call('SET', 'filler:' .. key, key) end";
+
+/** Waits for all, so that no server outlives a failure. */
+export const together = async (parts: readonly Promise<unknown>[]): Promise<void> => {
+  await Promise.allSettled(parts);
+  await Promise.all(parts);
+};
 
 const untilInfo = (server: ServerProcess, pattern: RegExp): Promise<string> =>
   eventually(
@@ -40,25 +55,66 @@ const before =
     await call();
   };
 
-/** Calls `use` with both restarts. `start` starts a server again in its directory. */
-const withRestarts = async (
+/** Returns the number of a server's clients, including the one that asks. */
+const clientsOf = (server: ServerProcess): number =>
+  Number(/connected_clients:(\d+)/.exec(server.cli('INFO', 'clients'))?.[1]);
+
+const untilReconnected = async (server: ServerProcess, clients: number): Promise<void> => {
+  await eventually(
+    () => clientsOf(server),
+    (count) => count >= clients,
+    WAIT_MS_MAX,
+  );
+  await sleep(HANDSHAKE_MS);
+};
+
+/**
+ * Calls `use` with the outages of all the servers. Those that a sweep keeps up for two minutes last only as long as the
+ * call. `start` starts a server again in its directory.
+ */
+const withServerOutages = async (
   servers: readonly ServerProcess[],
   start: (server: ServerProcess, index: number) => Promise<ServerProcess>,
-  use: (restarts: Parameters<Use>[1]) => Promise<void>,
+  use: (outages: Parameters<Use>[1]) => Promise<void>,
 ): Promise<void> => {
-  const successors: ServerProcess[] = [];
+  const [first, successors] = [servers[0] as ServerProcess, [] as ServerProcess[]];
+  const onAll = (...words: readonly string[]): void => servers.forEach((server) => server.cli(...words));
+  const signal = (name: NodeJS.Signals): void => servers.forEach((server) => server.signal(name));
   const stop = async (): Promise<void> => {
-    for (const server of servers) server.cli('CONFIG', 'SET', 'save', '3600 1');
-    for (const server of servers) server.signal('SIGTERM');
+    onAll('CONFIG', 'SET', 'save', '3600 1');
+    signal('SIGTERM');
     await eventually(() => servers.every((server) => server.exitStatus() !== null), Boolean, WAIT_MS_MAX);
   };
   const startAfter = async (forMs: number): Promise<void> => {
     await sleep(forMs);
     for (const [index, server] of servers.entries()) successors.push(await start(server, index));
   };
+  const loading: Inject = async (call) => {
+    const clients = clientsOf(first);
+    first.cli('EVAL', POPULATE, '0');
+    await stop();
+    const loaded = startAgain(first, SLOW_LOAD).then((server) => successors.push(server));
+    const called = untilReconnected(first, clients).then(call);
+    await together([loaded, called.finally(() => first.cli('CONFIG', 'SET', 'key-load-delay', '0'))]);
+  };
   await use({
     'restarted briefly': (call) => stop().then(async () => void (await Promise.all([call(), startAfter(8000)]))),
     restarted: before(() => stop().then(() => startAfter(120_000))),
+    loading,
+    down: (call) => before(stop, STOPPING_MS)(call).then(() => startAfter(0)),
+    frozen: (call) => (signal('SIGSTOP'), call().finally(() => signal('SIGCONT'))),
+    full: (call) => (
+      onAll('CONFIG', 'SET', 'maxmemory', '1'),
+      call().then(() => onAll('CONFIG', 'SET', 'maxmemory', '0'))
+    ),
+    emptied: async (call) => {
+      const clients = clientsOf(first);
+      onAll('FLUSHALL');
+      await stop();
+      await startAfter(1000);
+      await (servers.length === 1 ? untilReconnected(first, clients) : sleep(RECONNECT_MS));
+      await call();
+    },
   }).finally(() => Promise.all(successors.map((server) => server.stop())));
 };
 
@@ -82,10 +138,10 @@ const standalone = (use: Use, outage: RealOutage): Promise<void> =>
             },
           }),
         )
-      : withRestarts(
+      : withServerOutages(
           [server],
           () => startAgain(server),
-          (restarts) => use({ url: `redis://${host}:${server.port}` }, restarts),
+          (outages) => use({ url: `redis://${host}:${server.port}` }, outages),
         ),
   );
 
@@ -119,10 +175,10 @@ const sentinel = (use: Use): Promise<void> => {
     const place = { sentinel: { name: NAME, sentinels: sentinels.map(({ port }) => ({ host, port })) } };
     const demoted = before(() => (sentinels[0]?.cli('SENTINEL', 'FAILOVER', NAME), untilFollowing(primary)));
     const silent = before(() => (primary.signal('SIGSTOP'), deployment.untilSwitched(primary.port, WAIT_MS_MAX)));
-    return withRestarts(
+    return withServerOutages(
       servers,
       (server, index) => startAgain(server, index === 0 ? [] : follows(primary)),
-      (restarts) => use(place, { ...restarts, demoted, silent }),
+      (outages) => use(place, { ...outages, demoted, silent }),
     );
   });
 };
@@ -155,10 +211,10 @@ const cluster = (use: Use): Promise<void> =>
       const place = { nodes: members.map(({ port }) => ({ host, port })) };
       const demoted = before(() => (replica.cli('CLUSTER', 'FAILOVER'), untilFollowing(primary)));
       const silent = before(() => (primary.signal('SIGSTOP'), untilInfo(replica, /^role:m/m)));
-      await withRestarts(
+      await withServerOutages(
         members,
         (node) => startNode('redis', NODE_TIMEOUT, node),
-        (restarts) => use(place, { ...restarts, demoted, silent, resharded: reshard(primary, spare, members) }),
+        (outages) => use(place, { ...outages, demoted, silent, resharded: reshard(primary, spare, members) }),
       );
     },
     NODE_TIMEOUT,
