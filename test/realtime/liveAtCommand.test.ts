@@ -71,6 +71,17 @@ describe('faultline inject', () => {
     expect(await held).toBe(12);
   });
 
+  test('full refuses writes until its time is over, and keeps the data', async () => {
+    const live = await started();
+    const redis = connect(live);
+    await redis.set('a', 1);
+    expect((await inject(live, 'full', 'SET a', '--for', '2m')).status).toBe(0);
+    await expect(redis.set('a', 2)).rejects.toThrow(/^OOM /);
+    expect(await redis.get('a')).toBe('1');
+    await live.skip(121_000);
+    expect(await redis.set('a', 3)).toBe('OK');
+  });
+
   test('primaryLost loses an acknowledged write, and the saved run repeats that', async () => {
     const live = await started('sentinel');
     const redis = connect(live);
@@ -183,8 +194,8 @@ describe('the routes of a sweep', () => {
     const live = await started();
     const results: unknown[] = [];
     const order = async (): Promise<unknown> => results.push(await connect(live).incr('a'));
-    const summary = '4 faults at 1 command.';
-    expect(await round(live, {}, order)).toMatchObject({ fault: null, faults: 4, summary, applies: true });
+    const summary = '5 faults at 1 command.';
+    expect(await round(live, {}, order)).toMatchObject({ fault: null, faults: 5, summary, applies: true });
     for (const [number, kind, forMs, reaction] of [
       [1, 'requestLost', null, 'The client sent it again; it ran once.'],
       [2, 'replyLost', null, 'The client sent it again; it ran twice, with the replies 1 and then 2.'],
@@ -192,7 +203,7 @@ describe('the routes of a sweep', () => {
     ]) {
       await live.reset();
       const fault = { kind, forMs, pattern: 'INCR a', client: 'outside', nth: 1 };
-      expect(await round(live, { number }, order)).toMatchObject({ fault, faults: 4, reaction, applies: true });
+      expect(await round(live, { number }, order)).toMatchObject({ fault, faults: 5, reaction, applies: true });
     }
     expect(results).toEqual([1, 1, 2, 1]);
     await live.reset();
@@ -241,6 +252,8 @@ describe('the routes of a sweep', () => {
     [{ number: 0 }, 'number'],
     [{ kinds: [] }, 'kinds'],
     [{ kinds: ['killed'] }, 'kinds'],
+    [{ kinds: ['downAtStart'] }, 'kinds'],
+    [{ withinMs: -1 }, 'withinMs'],
     [{ lengthsMs: [0] }, 'lengthsMs'],
     [{ lengthsMs: [HOUR_MS + 1] }, 'lengthsMs'],
     [{ repeats: 0 }, 'repeats'],
@@ -273,6 +286,36 @@ describe('the routes of a sweep', () => {
     await live.reset();
     expect(live.state()).toMatchObject({ isHealthy: true, faults: [], clients: before.clients });
     expect(await connect(live).set('a', 2)).toBe('OK');
+  });
+
+  test('down and frozen end when the code is too slow, or has ended, and the check has their rows', async () => {
+    const live = await started();
+    const redis = connect(live);
+    await round(live, { kinds: ['down', 'frozen'], withinMs: 100 }, () => redis.set('a', 1));
+    expect(await round(live, { number: 2 }, () => redis.get('a'))).toMatchObject({
+      fault: { kind: 'frozen', forMs: null },
+    });
+    expect(await post(live, 'check')).toMatchObject({ slow: expect.stringContaining('waited more than 100 ms') });
+
+    await round(live, { kinds: ['down'], withinMs: HOUR_MS }, () => redis.get('a'));
+    await post(live, 'begin', { number: 1 });
+    expect(live.state().servers).toMatchObject([{ state: 'down' }]);
+    await post(live, 'end', { error: 'refused' });
+    expect(await redis.get('a')).toBe('1');
+    expect(await post(live, 'check')).toMatchObject({
+      slow: null,
+      rows: [{ fault: 'down', got: 'error', error: 'refused' }],
+      table: [expect.stringMatching(/^Outage/), expect.stringMatching(/^down +an error: refused .* not judged$/)],
+    });
+  });
+
+  test('a round that is abandoned does not leave the servers frozen', async () => {
+    const live = await started();
+    const redis = connect(live);
+    await round(live, { kinds: ['frozen'], withinMs: HOUR_MS }, () => redis.set('a', 1));
+    await post(live, 'begin', { number: 1 });
+    await post(live, 'begin', { warmUp: true });
+    expect(await redis.get('a')).toBe('1');
   });
 
   test('an outage counts only for the clients that are connected before it', async () => {

@@ -35,8 +35,8 @@ if (hasToolchain(PYTEST)) {
       const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*partition*';
       const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
       const [report, replay] = output.split('REPLAY');
-      expect(report).toContain('2 failed, 3 passed');
-      expect(report).toMatch(/ends_the_session passed: \d+ faults \(.*, 5 outages\)\.\n(?! {2}Not tried)/);
+      expect(report).toContain('2 failed, 4 passed');
+      expect(report).toMatch(/ends_the_session passed: \d+ faults \(.*, 8 outages\)\.\n(?! {2}Not tried)/);
       expect(report).toContain("faultline.at_command('DECRBY stock', 'replyLost')");
       expect(report).toMatch(
         /-+ Faultline -+\n.*Redis lost 1 acknowledged write .*was lost because .*faultline view faultline-failures/s,

@@ -1,6 +1,6 @@
 /**
- * Generates redis-py applications that each have one way of not recovering, and sweeps them and their remedies. Around
- * the defect are things that real services have, chosen at random. None may hide a defect, or fail a remedy.
+ * Generates redis-py applications that each have one way of not recovering or of waiting, and sweeps them and their
+ * remedies. Around a defect are things that real services have, chosen at random. None may hide it, or fail a remedy.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import { fewerInCi } from '../support/tiers.ts';
 const HEADER = `import contextlib, threading, time, uuid
 import pytest
 from redis import ReadOnlyError, Redis, RedisCluster, RedisError, Sentinel
-from redis.backoff import NoBackoff
+from redis.backoff import ConstantBackoff, NoBackoff
 from redis.retry import Retry
 
 SCRIPT = "return redis.call('SET', KEYS[1], 1)"
@@ -198,6 +198,29 @@ const PROVOCATIONS: Readonly<Record<string, Program>> = {
   lost_load: { block: 'client.register_script(SCRIPT)([key])' },
 };
 
+interface Wait {
+  readonly name: string;
+  readonly on: string;
+  /** The client's options. The remedy has those that the report advises. */
+  readonly options: string;
+  /** The outages in which the block is too slow. */
+  readonly slowIn: readonly ('down' | 'frozen')[];
+}
+
+const ENDLESS = 'retry=Retry(ConstantBackoff(0.1), -1)';
+const WAITS_IN_CI: readonly Wait[] = [
+  { name: 'no_timeout', on: 'standalone', options: 'socket_timeout=None', slowIn: ['frozen'] },
+  { name: 'endless_retries', on: 'standalone', options: ENDLESS, slowIn: ['down', 'frozen'] },
+];
+const WAITS: readonly Wait[] = [
+  ...WAITS_IN_CI,
+  { name: 'long_timeout', on: 'managed', options: 'socket_timeout=60', slowIn: ['frozen'] },
+  { name: 'retried_timeout', on: 'standalone', options: 'socket_timeout=5, retries=10', slowIn: ['frozen'] },
+  { name: 'long_backoff', on: 'managed', options: 'retry=Retry(ConstantBackoff(15), 1)', slowIn: ['down', 'frozen'] },
+  { name: 'sentinel', on: 'sentinel', options: ENDLESS, slowIn: ['down', 'frozen'] },
+  { name: 'cluster', on: 'cluster', options: 'socket_timeout=None', slowIn: ['frozen'] },
+];
+
 const callOf = ({ block = 'client.set(key, 1)' }: Program): string => block;
 
 /** Adds statements and context managers to those of a program. */
@@ -355,6 +378,35 @@ if (hasToolchain(PYTEST)) {
       if (!isUnreachable || !isStale('remedy')) expect(passOf('remedy'), output).not.toBe('');
       if (!isUnreachable) expect(isNamed('remedy'), output).toBe(false);
     },
+  );
+
+  const waitTest = (name: string, { on, options: given }: Pick<Wait, 'on' | 'options'>, more: string): string =>
+    testOf(name, on, { client: `connect(faultline, ${given})` }, `kinds=["down", "frozen"], ${more}`);
+
+  /** Expects one failure for each way of waiting, and a pass with the advice of the first. */
+  const findsWaits = async (waits: readonly Wait[], limit: string): Promise<void> => {
+    const { output, reportOf } = await run(waits.map((wait) => waitTest(wait.name, wait, limit)));
+    for (const { name, slowIn } of waits) {
+      const entries = reportOf(name).match(/\{.*"reason".*/g);
+      const fault = slowIn.length === 1 ? '"fault": "frozen", ' : '';
+      expect(entries, output).toEqual([
+        expect.stringMatching(`^\\{${fault}"error": "\\^TooSlow: While Redis was away`),
+      ]);
+      expect(reportOf(name)).toContain(`fails with ${slowIn.length} fault`);
+    }
+    const [{ name, on }] = waits as [Wait];
+    const [advice = ''] =
+      /socket_timeout=.*, socket_connect_timeout=.*/.exec(reportOf(name).split('- Faultline -')[1] ?? '') ?? [];
+    const cured = await run([waitTest('remedy', { on, options: advice }, '')]);
+    expect(cured.output).toMatch(/test_remedy passed: 2 faults.*\n {2}down +an error.*\n {2}frozen +an error/s);
+  };
+
+  test('each client that waits too long is one failure, and the advised options cure it', options, () =>
+    findsWaits(WAITS_IN_CI, 'within=1'),
+  );
+
+  test.each(WAITS)('the default limit finds the wait $name, and passes its remedy', nightly, (wait) =>
+    findsWaits([wait], ''),
   );
 
   test.each([...IN_CI, ...NIGHTLY])('the entry for $name accepts it, and its calls run', nightly, async (defect) => {

@@ -13,7 +13,7 @@ const FAILURES: Readonly<Record<string, readonly string[]>> = {
     '- Faultline -',
     'The test passes without a fault, but fails with 1 fault.',
     'replyLost at DECRBY stock. Redis executed the command, and the connection was reset before its reply.',
-    "test_sweeps.py:64: AssertionError: assert b'3' == b'4'",
+    "test_sweeps.py:65: AssertionError: assert b'3' == b'4'",
     'The client sent it again; it ran twice, with the replies 4 and then 3.',
     "faultline.at_command('DECRBY stock', 'replyLost')",
     'The run is saved.',
@@ -53,7 +53,7 @@ const UNREPLACED = `2 faults at 2 commands.\n  Not tried: primaryLost, since no 
 const SUMMARY = [
   'blocked_loop passed: 1 fault (1 outage).\n  Not judged: the recovery beyond error replies, since the event loop cannot run while the round ends.',
   `errors_are_kept passed: 2 faults at 1 command.${UNJUDGED}`,
-  `idempotent passed: 6 faults (3 at 1 command, 3 outages).${BY_ERRORS}`,
+  `idempotent passed: 10 faults (4 at 1 command, 6 outages).${BY_ERRORS}`,
   `new_client[False] passed: 0 of 2 faults (2 outages).\n  Not tried: demoted and silent, since no client was connected (use the client in the round, before \`with fault\`).${BY_ERRORS}`,
   `new_client[True] passed: 2 faults (2 outages).\n  Not tried: demoted and silent for a connection that the block opens (use each client before the block).${BY_ERRORS}`,
   `repeats[2] passed: 2 faults at 2 commands.\n  Not tried: 2 repeats of SET item:* (raising \`repeats\` tries all).${UNJUDGED}`,
@@ -81,7 +81,8 @@ if (hasToolchain(PYTEST)) {
   });
 
   test('the summary of pytest has a headline and the remarks of each sweep that has not failed', () => {
-    expect(output).toContain(`=\n${SUMMARY.map((line) => `test_sweeps.py::test_${line}\n`).join('')}=`);
+    const withoutTables = output.replaceAll(/^ {2}Outage .*\n(?: {2}.*\n)+/gm, '');
+    expect(withoutTables).toContain(`=\n${SUMMARY.map((line) => `test_sweeps.py::test_${line}\n`).join('')}=`);
   });
 
   test('an exception of the block passes exactly if it is an answer to the fault', { timeout: 180_000 }, async () => {

@@ -24,15 +24,16 @@ def client(faultline):
     return connect(faultline)
 
 
-def test_idempotent(faultline, client):
-    kinds = []
+def test_idempotent(faultline):
+    client, kinds = Redis(*faultline.addresses["n1"], socket_timeout=1, retry=Retry(NoBackoff(), 0)), []
     for fault in faultline.every_fault(lengths=[0.05]):
         assert client.dbsize() == 0
         with fault:
             client.sadd("orders", 1)
-        assert client.scard("orders") == (fault.error is None)
+        assert client.scard("orders") == 1 or fault.error is not None
         kinds.append(fault.kind)
-    assert kinds == [None, *LOST, "delayed", "restarted", "restarted", "resetTwice"]
+    assert kinds[:5] == [None, *LOST, "delayed", "full"]
+    assert kinds[5:] == ["restarted", "restarted", "resetTwice", "down", "frozen", "emptied"]
 
 
 def test_errors_are_kept(faultline):
@@ -56,7 +57,7 @@ def test_repeats(faultline, client, repeats):
 
 
 def test_retried(faultline, client):
-    for fault in faultline.every_fault():
+    for fault in faultline.every_fault(kinds=[*LOST, "full"]):
         client.set("stock", 5)
         with fault:
             client.decr("stock")
