@@ -19,8 +19,8 @@ const FAILURES: Readonly<Record<string, RegExp>> = {
 
 /** What some of the passes print. */
 const PASSES: Readonly<Record<string, RegExp>> = {
-  'accepted_wait[entry0]': /accepted 2 failures/,
-  'accepted_wait[entry1]': /accepted 2 failures/,
+  'accepted_wait[entries0]': /accepted 2 failures/,
+  'accepted_wait[entries1]': /accepted 2 failures/,
   fallback: /\n {2}down +a result .* not judged\n {2}emptied +a result .* within /,
   loading: /\n {2}restarted for 2 s +a result .*\n {2}restarted for 2 s, earlier +a result/,
   'missing_data[asserts]': /^1 fault \(1 outage\)\.\n(?!.*called again)/,

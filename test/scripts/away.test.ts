@@ -147,6 +147,18 @@ describe('optional', () => {
   });
 });
 
+test('a call that lacks the data of its set-up is named, and has not worked again', async () => {
+  const body: Body = async (sim) => {
+    const redis = io(sim);
+    await redis.set('user', 'ada');
+    await sim.everyFault(async () => (await redis.get('user')) ?? Promise.reject(new Error('unknown user')), {
+      kinds: ['emptied'],
+    });
+  };
+  await run(body);
+  expect(printed()).toMatch(/data of the set-up \(unknown user\).*emptied +an error: unknown user .* not judged/s);
+});
+
 test('without the recovery check, the outages after the body are named', async () => {
   await run(sweeping(PROMPT, get, { recovery: false }));
   expect(printed()).toContain('down, frozen and emptied (need the recovery check)');
@@ -253,8 +265,8 @@ describe('the table', () => {
 
   test('ends a failure, with the whole wait', async () => {
     const { rows, text } = await rowsOf(sweeping(PATIENT, get, AWAY));
-    expect(rows.map(({ waitedMs = 0 }) => Math.floor(waitedMs / 10_000))).toEqual([12, 12]);
-    expect(text).toMatch(/\nfrozen +a result +120\.0 s +at once\n*$/);
+    expect(rows.map(({ waitedMs = 0 }) => Math.floor(waitedMs / 10_000))).toEqual([11, 12]);
+    expect(text).toMatch(/\nfrozen +no answer +120\.0 s +at once\n*$/);
   });
 
   test('shows how late a client works again, and one that never does', async () => {

@@ -52,6 +52,10 @@ const DEFECTS: Readonly<Record<string, Defect>> = {
       retryStrategy: (times: number) => Math.min(50 * 2 ** times, 14_000 + part * 12_000),
     })),
   },
+  'gives up after 40 attempts': {
+    exposedBy: ['down', 'restarted'],
+    start: reading(() => ({ retryStrategy: (times: number) => (times > 40 ? null : 1000) })),
+  },
   'waits with node-redis': {
     exposedBy: ['frozen'],
     start: async ({ sim, isFixed, key }) => {

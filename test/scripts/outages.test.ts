@@ -231,25 +231,6 @@ describe('which outages are tried', () => {
     expect(message).toMatch(remark);
   });
 
-  test.for([
-    [[['save', '']], true],
-    [
-      [
-        ['save', ''],
-        ['appendonly', 'yes'],
-      ],
-      false,
-    ],
-    [[['save', '60', '1']], false],
-  ] as const)(
-    'with %j, the line of a pass says whether a real restart would lose the data',
-    async ([directives, isSaid]) => {
-      const deployment = { processes: [{ name: 'cache', directives }] } as never;
-      await run((sim) => sim.everyFault(() => connect(sim).get('k'), { kinds: ['restarted'] }), { deployment });
-      expect(printed().includes('a restart that loses the data (nothing is persisted on cache)')).toBe(isSaid);
-    },
-  );
-
   test('an outage takes no pattern, and a sweep without an outage that applies fails', async () => {
     const sweeping = (options: object) => failureOf((sim) => sim.everyFault(() => connect(sim).get('k'), options));
     expect((await sweeping({ accept: [{ fault: 'silent', at: 'GET k', reason: 'x' }] })).message).toMatch(

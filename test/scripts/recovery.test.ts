@@ -317,7 +317,7 @@ describe('the handling of errors', () => {
       await run(async (sim) => {
         const redis = io(sim, options);
         await sim.until(() => redis.status === 'ready');
-        await sim.everyFault(() => redis.set('k', 'v').catch(() => void caught++), { recovery: false });
+        await sim.everyFault(() => redis.get('k').catch(() => void caught++), { recovery: false });
       });
       expect(caught === 0).toBe(Object.keys(options).length === 0);
       expect(/Not tried: .*the handling of errors/.test(printed())).toBe(caught === 0);

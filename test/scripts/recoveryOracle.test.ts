@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { failureOf, run } from './helpers.ts';
+import { BRIEF, failureOf, run } from './helpers.ts';
 import {
   type Application,
   DEFECT_COUNT,
@@ -17,7 +17,8 @@ import {
 const applications = generateApplications(SEED, fewerInCi(6, 1) * DEFECT_COUNT);
 /** Reading it makes any rejection an answer. */
 const statusOf = ({ status }: { status: string }) => status;
-const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, { lengthsMs: [200] }).then(statusOf);
+const sweep = (sim: Simulation, work: () => unknown) =>
+  sim.everyFault(work, { ...BRIEF, lengthsMs: [200] }).then(statusOf);
 
 test.for(applications)(
   'an application that $defect fails with exactly its faults ($deployment)',

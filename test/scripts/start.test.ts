@@ -365,7 +365,7 @@ describe('the steps that a sweep prints for a regression test', () => {
   const SERVICE = fileWith(
     `const redis = new (require('ioredis'))({ sentinels: [{ host: 's1' }, { host: 's2' }], name: process.env.REDIS_SENTINEL_NAME });
     redis.on('error', () => {});
-    require('http').createServer((_, response) => redis.set('k', 'v').then((reply) => response.end(reply))).listen(80);`,
+    require('http').createServer((_, response) => redis.set('k', 'v').catch(String).then((reply) => response.end(reply))).listen(80);`,
     'cjs',
   );
   const options = { deployment: 'sentinel' } as const;

@@ -1,13 +1,11 @@
 /** Calls a function while the servers are down or frozen, and notices a caller that waits too long. */
-import type { Answer, LaterCalls, RepeatedFunction } from './laterCalls.ts';
+import type { CallAnswer, LaterCalls, RepeatedFunction } from './laterCalls.ts';
 import { NO_LATER_WORK } from './laterWork.ts';
 
 /** It allows two timeouts of 5 s in a row, which is the default of many clients. */
 export const WITHIN_MS = 12_000;
 /** By then, a client's pauses between its attempts to connect have reached their full length. */
 const LATE_MS = 70_000;
-/** How long a call is awaited after the outage, to show when it gets its answer. */
-export const OVERTIME_MS = 30_000;
 const WAITED_MS = 50;
 const POLL_MS = 10;
 
@@ -25,14 +23,14 @@ export interface WaitRules {
   readonly onSlow: () => void;
 }
 
-/** Returns the answers to a call at the start of the outage, and to those late in it. */
+/** Returns the answers to a call at the start of the outage, and to those late in it. One that outlasts it hangs. */
 export const callWhileAway = async (
   calls: LaterCalls,
   repeated: RepeatedFunction,
   { limitMs, forMs, excusedMs, onSlow }: WaitRules,
-): Promise<readonly Answer[]> => {
+): Promise<readonly CallAnswer[]> => {
   const { clock } = calls.steps;
-  const [startMs, answers] = [clock.nowMs(), [] as Answer[]];
+  const [startMs, answers] = [clock.nowMs(), [] as CallAnswer[]];
   const leftMs = (): number => startMs + forMs - clock.nowMs();
   let isSlow = false;
   const watch = async (count: number, fromMs: number): Promise<void> => {
@@ -42,10 +40,10 @@ export const callWhileAway = async (
     isSlow = true;
     onSlow();
   };
-  const call = async (): Promise<Answer | null> => {
+  const call = async (): Promise<CallAnswer | null> => {
     if (isSlow || leftMs() <= 0) return null;
     if (limitMs < Infinity) void watch(answers.length, clock.nowMs());
-    const answer = await calls.call({ ...repeated, later: NO_LATER_WORK }, leftMs() + OVERTIME_MS);
+    const answer = await calls.call({ ...repeated, later: NO_LATER_WORK }, leftMs());
     answers.push(answer);
     return answer;
   };

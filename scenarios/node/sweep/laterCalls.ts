@@ -18,12 +18,12 @@ export interface RepeatedFunction {
 export type CallProblem = { readonly kind: 'hangs' } | { readonly kind: 'rejects'; readonly reason: unknown };
 
 /** What a caller has got, and after how long. */
-export interface Answer {
+export interface CallAnswer {
   readonly problem: CallProblem | null;
   readonly tookMs: number;
 }
 
-export interface LaterCall extends Answer {
+export interface LaterCall extends CallAnswer {
   readonly fromMs: number;
   /** An assertion that has failed meanwhile, outside the function's promise. */
   readonly stray: CallProblem | null;

@@ -235,7 +235,9 @@ export class RecoveryCheck {
       const attempts = calls.map(({ results }) => results);
       // A call that fails skips the rest of its commands as a matter of course.
       const wire = judge.call(usual, attempts).filter(({ problem }) => call === null || problem !== 'skipped');
-      if (call === null && wire.length === 0) [one.failed, one.workedAtMs] = [null, last.fromMs + last.tookMs];
+      const isExcused = usual.problem === null && last.problem !== null;
+      if (call === null && wire.length === 0)
+        [one.failed, one.workedAtMs] = [null, isExcused ? Infinity : last.fromMs + last.tookMs];
       // What the wire shows says more than the assertion that it has made fail.
       else failed[calls.length - 1] = { call: wire.length > 0 && isOfAssertion(call) ? null : call, wire };
     };

@@ -132,6 +132,11 @@ const laterCallText = (problem: CallProblem, run: RunWording): string =>
     ? 'a later call does not settle even without a fault'
     : `a later call fails even without a fault (${summaryOf(problem.reason, run, REASON_LENGTH_MAX)})`;
 
+export const unjudgedEmptied = (problem: CallProblem | null, run: RunWording): Remark =>
+  notJudged(
+    `calls that fail after emptied, which may only lack the data of the set-up (${problem?.kind === 'rejects' ? summaryOf(problem.reason, run, REASON_LENGTH_MAX) : 'no answer'})`,
+  );
+
 /** Whether the run without a fault has shown anything that a run with a fault can be compared with. */
 export const isUsable = ({ calls, listeners, periodic }: UsualRecovery): boolean =>
   listeners.length + periodic.length > 0 ||

@@ -50,10 +50,11 @@ def test_worker(faultline, patient):
 
 
 @pytest.mark.parametrize(
-    "entry", [{"fault": "frozen"}, {"error": r"^TooSlow: While Redis was away, a call waited more than 200 ms$"}]
+    "entries", [[{"fault": kind} for kind in AWAY], [{"error": r"^TooSlow: While Redis .* waited more than 200 ms$"}]]
 )
-def test_accepted_wait(faultline, patient, entry):
-    for fault in faultline.every_fault(kinds=AWAY, within=0.2, accept=[entry | {"reason": "a batch job"}]):
+def test_accepted_wait(faultline, patient, entries):
+    accept = [entry | {"reason": "a batch job"} for entry in entries]
+    for fault in faultline.every_fault(kinds=AWAY, within=0.2, accept=accept):
         with fault:
             patient.set("a", 1)
 

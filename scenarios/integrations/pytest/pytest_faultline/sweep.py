@@ -198,9 +198,7 @@ class Sweep:
         with contextlib.suppress(FaultlineError):
             errors += [one for one in fault._wire_failures() if one is not error]
         story, covering = fault._story(self._clients), self._end_round(fault)
-        # A client that is slow in both outages is one failure, which the entry for `frozen` accepts.
-        for_waits = [one for one in self.entries if one in covering or one.fault == "frozen"]
-        unmatched = [one for one in errors if not _accepts(for_waits if isinstance(one, TooSlow) else covering, one)]
+        unmatched = [one for one in errors if not _accepts(covering, one)]
         number = fault._begin["number"]
         self._completed.discard(number)
         self.is_running = False

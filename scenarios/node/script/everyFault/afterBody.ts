@@ -29,11 +29,12 @@ import {
   optionalText,
   periodText,
   slownessText,
+  unjudgedEmptied,
   unjudgedRecovery,
 } from '../../sweep/recoveryText.ts';
 import { type Remark, notJudged } from '../../sweep/remarks.ts';
-import { type Answer, LaterCalls, type RepeatedFunction } from '../../sweep/laterCalls.ts';
-import { OVERTIME_MS, callWhileAway, waitLimitMs } from '../../sweep/awayCalls.ts';
+import { type CallAnswer, LaterCalls, type RepeatedFunction } from '../../sweep/laterCalls.ts';
+import { callWhileAway, waitLimitMs } from '../../sweep/awayCalls.ts';
 import { isAway } from '../../sweep/outages.ts';
 import type { Round } from '../../sweep/round.ts';
 import type { EveryFaultOptions } from '../../sweep/sweepPlan.ts';
@@ -89,7 +90,7 @@ export class AfterBody {
   /** What the run without a fault has learned, unless there is nothing to compare. */
   baseline: UsualRecovery | null = null;
   /** What a caller has got in an outage after the body. Of several calls, it is the slowest. */
-  answer: Answer | null = null;
+  answer: CallAnswer | null = null;
   /** How soon after an outage the calls have worked again: Infinity for never, and null if that was not judged. */
   workedAgainMs: number | null = null;
   readonly failures: RecoveryFailure[] = [];
@@ -160,7 +161,6 @@ export class AfterBody {
       if (usual.clients.length > 1)
         this.remarks.push(notJudged('the wait for other clients, behind one whose wait is accepted'));
     };
-    this.harness.extendLimit(OVERTIME_MS);
     const answers = await callWhileAway(calls, repeated, {
       ...{ limitMs: waitLimitMs(withinMs, usual.tookMs), forMs: round.outage.forMs ?? 0, onSlow },
       excusedMs: (sinceMs) => waits.untilMs(sinceMs),
@@ -168,7 +168,7 @@ export class AfterBody {
     this.noteAnswers(answers, faulted);
   }
 
-  private noteAnswers(answers: readonly Answer[], faulted: FaultedRun): void {
+  private noteAnswers(answers: readonly CallAnswer[], faulted: FaultedRun): void {
     const { call, baseline } = faulted;
     const problem = answers.find((one) => one.problem?.kind === 'rejects')?.problem;
     this.answer = answers.toSorted((left, right) => right.tookMs - left.tookMs)[0] ?? null;
@@ -192,6 +192,8 @@ export class AfterBody {
     if (recovery.calls.length + recovery.background.length > 0) this.workedAgainMs = Infinity;
     else if (recovery.workedAtMs !== null) this.workedAgainMs = Math.max(0, recovery.workedAtMs - endedMs);
     this.remarks.push(...excusesOf(recovery, this.run));
+    if (outage?.fault === 'emptied' && this.workedAgainMs === null)
+      this.remarks.push(unjudgedEmptied(first?.problem ?? null, this.run));
     for (const { text, machine } of breakagesOf(recovery, this.run)) {
       const error = withFrames(new Error(`${periodText(isHealthy(this.steps.world))}, and ${text}`), framesOf(origin));
       if (machine === null || machine !== killedTask) this.fail({ error }, machine !== null);

@@ -46,7 +46,7 @@ import {
 import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
 import type { Started } from '../../sweep/recoveryJudge.ts';
 import { resultsOf } from '../../sweep/wire.ts';
-import type { Answer, RepeatedFunction } from '../../sweep/laterCalls.ts';
+import type { CallAnswer, RepeatedFunction } from '../../sweep/laterCalls.ts';
 import { comesAfterBody } from '../../sweep/outages.ts';
 import { CallWaits } from './callWaits.ts';
 
@@ -222,7 +222,7 @@ export class EveryFault {
   }
 
   /** What its caller has got. */
-  get answer(): Answer | null {
+  get answer(): CallAnswer | null {
     const { outcome, times } = this;
     if (times === null) return null;
     const tookMs = ((times.toMicros ?? times.fromMicros) - times.fromMicros) / MICROS_PER_MS;

@@ -154,9 +154,7 @@ export class Sweeps {
       if (isOutage(target.fault))
         outages.push(outageRowOf(target.fault, late !== null && late.verdict !== 'void' ? late.result : result));
       const { answer } = result.sweep.afterBody;
-      this.isUndisturbed &&= isAway(target.fault)
-        ? (answer?.tookMs ?? 0) > (target.fault.forMs ?? 0) / 2
-        : result.sweep.isUndisturbed;
+      this.isUndisturbed &&= isAway(target.fault) ? answer?.problem?.kind === 'hangs' : result.sweep.isUndisturbed;
       hasRejected ||= result.sweep.outcome?.status === 'rejected';
       if (verdicts.includes('failed')) continue;
       if (verdicts.includes('accepted')) excused.add(target.fault);
