@@ -52,6 +52,7 @@ describe('a call that waits', () => {
     const error = await failureOf(sweeping(PROMPT, get, { kinds: ['frozen'], withinMs: 500 }));
     expect(messagesOf(error)).toEqual(['While Redis was away, a call waited more than 500 ms for GET k']);
     expect(error.message).not.toContain('Advice');
+    expect(error.message).toContain('Give the call a deadline of its own');
     expect((await failureOf(sweeping(PROMPT, get, { withinMs: 0 }))).message).toMatch(/withinMs.*positive number/);
   });
 
@@ -122,6 +123,17 @@ describe.for([
 test('no timeout is advised for a client that blocks', async () => {
   const error = await failureOf(sweeping(PATIENT, (redis) => redis.blpop('jobs', 1).then(() => get(redis)), AWAY));
   expect(error.message).not.toContain('commandTimeout');
+});
+
+test('no socket timeout is advised for a client of node-redis that keeps writing', async () => {
+  const body: Body = async (sim) => {
+    const redis = await createClient({ url: sim.url }).on('error', ignore).connect();
+    setInterval(() => redis.set('beat', 1).catch(ignore), 2000);
+    await sim.everyFault(() => redis.get('k'), { kinds: ['frozen'] });
+  };
+  const { message } = await failureOf(body);
+  expect(message).not.toContain('socketTimeout');
+  expect(message).toContain('No client option is known to end this wait');
 });
 
 describe('optional', () => {
@@ -259,13 +271,14 @@ describe('the table', () => {
       ...['restarted for 8 s: error', 'restarted for 120 s: result', 'resetTwice: error'],
       ...['down: error', 'frozen: error', 'emptied: result'],
     ]);
+    expect(text).toMatch(/emptied +a result .* at the first call/);
     expect(rows[4]).toMatchObject({ error: 'Command timed out', waitedMs: 2000, hasRecovered: true });
     expect(text).toMatch(/\n {2}frozen +an error: Command timed out +2\.0 s +(?:at once|within)/);
   });
 
   test('ends a failure, with the whole wait', async () => {
     const { rows, text } = await rowsOf(sweeping(PATIENT, get, AWAY));
-    expect(rows.map(({ waitedMs = 0 }) => Math.floor(waitedMs / 10_000))).toEqual([11, 12]);
+    expect(rows.map(({ waitedMs = 0 }) => Math.floor(waitedMs / 10_000))).toEqual([12, 12]);
     expect(text).toMatch(/\nfrozen +no answer +120\.0 s +at once\n*$/);
   });
 

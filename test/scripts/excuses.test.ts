@@ -159,6 +159,15 @@ describe('later calls that fail an assertion', () => {
   });
 });
 
+test('later calls do not change the values that a failed assertion has compared', async () => {
+  const error = await failureOf(async (sim) => {
+    const [redis, counts] = [io(sim), [] as number[]];
+    await sim.everyFault(async () => counts.push(await redis.incr('n')), LOST);
+    expect(counts).toEqual([1]);
+  });
+  expect(error).toMatchObject({ actual: [2], expected: [1] });
+});
+
 describe('later calls that stop short of a command', () => {
   test('fail the test if they get other replies than usual', async () => {
     const start = async (redis: Redis) => async () => (await redis.set('lock', 1, 'NX')) && redis.del('lock');

@@ -70,6 +70,7 @@ export const actionsKorean: Readonly<Record<keyof typeof ACTIONS, string>> = {
   'sweep.got.nothing': '응답 없음',
   'sweep.got.crash': '비정상 종료',
   'sweep.got.message': '{got}: {error}',
+  'sweep.again.first': '첫 호출부터',
   'sweep.again.now': '즉시',
   'sweep.again.within': '{time} 이내',
   'sweep.again.never': '안 됨',

@@ -47,3 +47,22 @@ export const withText = (thrown: unknown, text: string): Error => {
   if ('generatedMessage' in error) error.generatedMessage = false;
   return error;
 };
+
+/** Copies the values that an assertion has compared. A test runner prints their difference later, after more calls. */
+export const keepComparedValues = (error: unknown): void => {
+  for (const name of ['actual', 'expected']) {
+    const value: unknown = Reflect.get(Object(error), name);
+    // A copy of an instance would lose its class, and a function cannot be copied.
+    if (
+      typeof value !== 'object' ||
+      value === null ||
+      ![Array, Object, Map, Set].some((kind) => value.constructor?.name === kind.name)
+    )
+      continue;
+    try {
+      Reflect.set(Object(error), name, structuredClone(value));
+    } catch {
+      continue;
+    }
+  }
+};

@@ -66,10 +66,12 @@ export interface Recovery {
   readonly unjudged: readonly FailedAttempt[];
   /** The keys that had to be put back before something worked again. */
   readonly putBack: readonly Bytes[];
-  /** The first attempt of each function, by the position of its call. */
+  /** The first attempt of each function that has settled, or else its first, by the position of its call. */
   readonly first: ReadonlyMap<number, LaterCall | undefined>;
   /** When the last of the functions has worked again. Null if one has not, or is not judged. */
   readonly workedAtMs: number | null;
+  /** Whether each has worked at its first attempt. */
+  readonly isPrompt: boolean;
 }
 
 /** The attempts of one function in a run with a fault. */
@@ -195,7 +197,12 @@ export class RecoveryCheck {
         if (hasUsualReplies(one, last)) unjudged.push(last);
         else calls.push({ attempts, clients: one.usual.clients.length });
       }
-      const first = new Map(all.map((one) => [one.repeated.index, one.calls[0]]));
+      const first = new Map(
+        all.map((one) => [
+          one.repeated.index,
+          one.calls.find(({ problem }) => problem?.kind !== 'hangs') ?? one.calls[0],
+        ]),
+      );
       const workedAtMs = Math.max(0, ...all.map((one) => one.workedAtMs));
       return {
         calls,
@@ -203,6 +210,7 @@ export class RecoveryCheck {
         background: judge.background(),
         putBack: keys,
         first,
+        isPrompt: all.every(({ calls: [call], workedAtMs: atMs }) => atMs <= (call?.fromMs ?? 0) + (call?.tookMs ?? 0)),
         workedAtMs: workedAtMs < Infinity ? workedAtMs : null,
       };
     };

@@ -15,9 +15,10 @@ const timeOf = (ms: number): Phrase =>
     ? phrase('unit.ms', { value: ms })
     : phrase('unit.seconds', { value: (ms / MS_PER_SECOND).toFixed(1) });
 
-const recoveryOf = ({ hasRecovered, workedAgainMs = 0 }: OutageRow): Phrase => {
+const recoveryOf = ({ hasRecovered, workedAgainMs }: OutageRow): Phrase => {
   if (hasRecovered === undefined) return phrase('sweep.again.unjudged');
   if (!hasRecovered) return phrase('sweep.again.never');
+  if (workedAgainMs === undefined) return phrase('sweep.again.first');
   return workedAgainMs === 0
     ? phrase('sweep.again.now')
     : phrase('sweep.again.within', { time: timeOf(workedAgainMs) });

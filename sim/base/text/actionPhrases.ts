@@ -69,6 +69,7 @@ export const ACTIONS = {
   'sweep.got.nothing': 'no answer',
   'sweep.got.crash': 'a crash',
   'sweep.got.message': '{got}: {error}',
+  'sweep.again.first': 'at the first call',
   'sweep.again.now': 'at once',
   'sweep.again.within': 'within {time}',
   'sweep.again.never': 'no',

@@ -72,7 +72,7 @@ export interface OutageRow {
   readonly waitedMs?: number;
   /** Whether a call has worked again afterwards. Absent if that was not judged. */
   readonly hasRecovered?: boolean;
-  /** How long after the outage that was, at most. */
+  /** How long after the outage that was, at most. Absent if the first call worked, after a wait for the clients. */
   readonly workedAgainMs?: number;
 }
 

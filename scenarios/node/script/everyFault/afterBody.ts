@@ -35,11 +35,12 @@ import {
 import { type Remark, notJudged } from '../../sweep/remarks.ts';
 import { type CallAnswer, LaterCalls, type RepeatedFunction } from '../../sweep/laterCalls.ts';
 import { callWhileAway, waitLimitMs } from '../../sweep/awayCalls.ts';
-import { isAway } from '../../sweep/outages.ts';
+import { comesAfterBody, isAway } from '../../sweep/outages.ts';
 import type { Round } from '../../sweep/round.ts';
 import type { EveryFaultOptions } from '../../sweep/sweepPlan.ts';
 import type { CallWaits } from './callWaits.ts';
 import type { ClientWatch } from './clientWatch.ts';
+import type { OutageRow } from '../../../../sim/model/results/testActions.ts';
 
 /** The run with a fault whose recovery is to be checked. */
 export interface FaultedRun {
@@ -91,8 +92,9 @@ export class AfterBody {
   baseline: UsualRecovery | null = null;
   /** What a caller has got in an outage after the body. Of several calls, it is the slowest. */
   answer: CallAnswer | null = null;
-  /** How soon after an outage the calls have worked again: Infinity for never, and null if that was not judged. */
-  workedAgainMs: number | null = null;
+  /** Whether and how soon the calls have worked again after an outage. */
+  workedAgain: Pick<OutageRow, 'hasRecovered' | 'workedAgainMs'> = {};
+  isSlow = false;
   readonly failures: RecoveryFailure[] = [];
   readonly remarks: Remark[] = [];
   readonly steps: OutageSteps;
@@ -157,6 +159,7 @@ export class AfterBody {
         ({ pattern }) => pattern !== null && (kinds.has(pattern) || kinds.has(pattern.split(' ', 1).join())),
       );
       for (const client of new Set(own.map((one) => one.client))) clients?.noteSlow(client);
+      this.isSlow = true;
       this.failCaller(slownessText(withinMs, own[0]?.pattern ?? null), faulted);
       if (usual.clients.length > 1)
         this.remarks.push(notJudged('the wait for other clients, behind one whose wait is accepted'));
@@ -189,10 +192,17 @@ export class AfterBody {
     if (isPostponed && this.answer === null && first !== undefined) this.noteAnswers([first], faulted);
     // The time that the rest of the body has taken does not count.
     const endedMs = (outageSteps?.endedMs ?? fromMs) + (isPostponed ? 0 : fromMs - (finishedMs ?? fromMs));
-    if (recovery.calls.length + recovery.background.length > 0) this.workedAgainMs = Infinity;
-    else if (recovery.workedAtMs !== null) this.workedAgainMs = Math.max(0, recovery.workedAtMs - endedMs);
+    if (recovery.calls.length + recovery.background.length > 0) this.workedAgain = { hasRecovered: false };
+    else if (recovery.workedAtMs !== null)
+      // The sweep itself waits for the clients after the other outages, so a first call that works has no time to show.
+      this.workedAgain = {
+        hasRecovered: true,
+        ...((!recovery.isPrompt || (outage !== null && comesAfterBody(outage) && !outage.isBefore)) && {
+          workedAgainMs: Math.max(0, Math.round(recovery.workedAtMs - endedMs)),
+        }),
+      };
     this.remarks.push(...excusesOf(recovery, this.run));
-    if (outage?.fault === 'emptied' && this.workedAgainMs === null)
+    if (outage?.fault === 'emptied' && this.workedAgain.hasRecovered === undefined)
       this.remarks.push(unjudgedEmptied(first?.problem ?? null, this.run));
     for (const { text, machine } of breakagesOf(recovery, this.run)) {
       const error = withFrames(new Error(`${periodText(isHealthy(this.steps.world))}, and ${text}`), framesOf(origin));

@@ -112,7 +112,9 @@ const nodeRedisCure = (client: StuckClient): readonly PlacedOption[] => {
     placed(ADVISED.reconnectStrategy, ...path, 'socket'),
   ];
   if (symptom === 'slow')
+    // The writes of other callers would restart the timeout again and again.
     return finds !== 'sentinel' &&
+      quietMicros >= TIMEOUT_MS * MICROS_PER_MS &&
       !(options.disableOfflineQueue && options.socket?.socketTimeout) &&
       isAtLeast(client, finds === 'cluster' ? 6 : 5, finds === 'cluster' ? 0 : 1)
       ? [placed(ADVISED.disableOfflineQueue, ...path), ...timingOut(TIMEOUT_MS)]

@@ -19,7 +19,7 @@ import { framesOf, withFrames } from '../../errors/callSites.ts';
 import type { CommandOrigins } from '../body/commandOrigins.ts';
 import { runOutsideScript } from '../../loop/context.ts';
 import { inexcusableIn, isAssertion, isOfClient } from '../../errors/errorKinds.ts';
-import { withText } from '../../errors/errorText.ts';
+import { keepComparedValues, withText } from '../../errors/errorText.ts';
 import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
 import type { ScriptPrograms } from '../programs/programs.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
@@ -298,6 +298,7 @@ export class EveryFault {
       return;
     }
     const killed = killedMachineOf(fault);
+    keepComparedValues(error);
     afterBody.begin(functions, {
       baseline,
       ...{ round, call, waits: this.waits, clients: this.clients },

@@ -16,7 +16,7 @@ interface EndedRun extends Redacting {
 
 export const outageRowOf = (outage: PlannedOutage, run: EndedRun): OutageRow => {
   const { afterBody, round, answer: own } = run.sweep;
-  const [answer, { workedAgainMs }] = [round?.isPostponed === true ? afterBody.answer : own, afterBody];
+  const answer = round?.isPostponed === true ? afterBody.answer : own;
   const crash = [run.failure, ...afterBody.failures].find(
     (one) => one?.escaped === 'uncaught' && !isAssertion(one.error),
   );
@@ -24,12 +24,13 @@ export const outageRowOf = (outage: PlannedOutage, run: EndedRun): OutageRow => 
   const got = (): Pick<OutageRow, 'got' | 'error'> => {
     if (crash) return { got: 'crash', error: summary(crash.error) };
     if (answer?.problem?.kind === 'rejects') return { got: 'error', error: summary(answer.problem.reason) };
+    // A flood, for example, has ended the run before the call.
+    if (answer === null && run.failure !== null) return { got: 'nothing', error: summary(run.failure.error) };
     return { got: answer?.problem === null ? 'result' : 'nothing' };
   };
   return {
     ...{ fault: outage.fault, name: outageText(outage), ...got() },
     ...(answer !== null && !crash && { waitedMs: Math.round(answer.tookMs) }),
-    ...(workedAgainMs !== null && { hasRecovered: workedAgainMs < Infinity }),
-    ...(workedAgainMs !== null && workedAgainMs < Infinity && { workedAgainMs: Math.round(workedAgainMs) }),
+    ...afterBody.workedAgain,
   };
 };

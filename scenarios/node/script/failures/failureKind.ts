@@ -47,6 +47,8 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> 
   /** The calls of `sim` that repeat an outage. */
   readonly calls: readonly string[];
   readonly isRecovery: boolean;
+  /** Whether a call has waited too long while Redis was away. */
+  readonly isSlow: boolean;
   /** What the test did. Only the first kind of failure has this. */
   readonly actions: readonly TestAction[];
   /** The recording, or null if none is wanted. */
@@ -112,6 +114,7 @@ const failureKindOf = (
     acceptance,
     calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
     isRecovery: result.failure?.isRecovery === true && !isOfCaller(result),
+    isSlow: result.sweep.afterBody.isSlow,
     isRecorded: result.runner.hasRecorded,
     error,
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),

@@ -38,6 +38,10 @@ const ACCEPT_LINE =
   'To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.';
 const RECOVERY_LINE =
   'The recovery check calls the function again after the body. In a regression test, do that yourself.';
+const DEADLINE_LINES: readonly string[] = [
+  'No client option is known to end this wait. Give the call a deadline of its own, as with Promise.race, and limit',
+  "its retries. Calls that you abandon stay in the client's queue. If the caller should wait, pass withinMs: Infinity.",
+];
 const REGRESSION_LINES: readonly string[] = [
   'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
   "sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').",
@@ -223,6 +227,9 @@ export const explainSweep = async (
   ];
   const ending = [
     ...adviceParagraphs(found.flatMap(({ advice }) => advice)),
+    found.some(({ isSlow, advice }) => isSlow && advice.every(({ symptom }) => symptom !== 'slow'))
+      ? DEADLINE_LINES
+      : [],
     actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
     [
       ...(kinds.some((kind) => entriesOf(kind, swept).length > 0) ? [ACCEPT_LINE] : []),
