@@ -85,6 +85,13 @@ const DEFECTS: Readonly<Record<string, Defect>> = {
       return () => void redis.set(key, 1).then(ignore, isFixed ? ignore : undefined);
     },
   },
+  'has a mistake on the path of a timeout': {
+    exposedBy: ['frozen'],
+    start: async ({ connect, isFixed, key }) => {
+      const [redis, defaults] = [await connect(), (isFixed ? { page: '' } : undefined) as { page: string }];
+      return () => redis.get(key).catch(({ message }) => (message === 'Command timed out' ? defaults.page : null));
+    },
+  },
   'reports a refused write as done': {
     exposedBy: ['full'],
     start: async ({ connect, isFixed, key }) => {

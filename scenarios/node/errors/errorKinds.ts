@@ -100,6 +100,9 @@ const isMistake = (error: unknown): boolean =>
   isMissingModule(traitsOf(error)) ||
   isWrongSql(traitsOf(error));
 
+/** Returns the mistake in the program that a rejection is or wraps. */
+export const mistakeIn = (reason: unknown): unknown => withCauses(reason).find(isMistake);
+
 /** Returns the error that a rejection is or wraps and that no fault excuses: an assertion, a mistake, or one of `sim`. */
 export const inexcusableIn = (reason: unknown): unknown =>
   withCauses(reason).find((error) => isAssertion(error) || isMistake(error) || error instanceof ScenarioError);

@@ -17,7 +17,7 @@ import type { RunnerState } from '../testRunner/runnerState.ts';
 import { RecoveryCheck, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
 import type { Harness } from '../body/harness.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
-import { isAssertion } from '../../errors/errorKinds.ts';
+import { isAssertion, mistakeIn } from '../../errors/errorKinds.ts';
 import { BODY_MACHINE } from '../body/tasks.ts';
 import type { Started } from '../../sweep/recoveryJudge.ts';
 import {
@@ -168,6 +168,11 @@ export class AfterBody {
       ...{ limitMs: waitLimitMs(withinMs, usual.tookMs), forMs: round.outage.forMs ?? 0, onSlow },
       excusedMs: (sinceMs) => waits.untilMs(sinceMs),
     });
+    const mistake = answers
+      .map(({ problem }) => problem?.kind === 'rejects' && mistakeIn(problem.reason))
+      .find(Boolean);
+    if (mistake !== undefined && usual.problem === null && this.harness.isRunning)
+      this.fail({ error: mistake }, false, true);
     this.noteAnswers(answers, faulted);
   }
 
