@@ -266,6 +266,18 @@ describe('each client', () => {
     expect(messagesOf(await failureOf(bodyWith(['a', 'all'], wide)))).toEqual(['ended without a successful SET a']);
   });
 
+  test('its slot is moved, although another client has sent the same command before it', async () => {
+    const body: Body = async (sim) => {
+      const cluster = new Redis.Cluster(sim.nodes).on('error', ignore);
+      const direct = new Redis(sim.node('the primary of key c').url).on('error', ignore);
+      // Both keys are on the same node.
+      await Promise.all([cluster.get('g'), direct.ping()]);
+      const work = async () => [await cluster.get('g'), await cluster.set('c', 1), await direct.set('c', 1)];
+      return (await sim.everyFault(work, { kinds: ['resharded'] })).status;
+    };
+    expect((await failureOf(body, { deployment: 'cluster' })).message).toMatch(/all 7 calls failed with MOVED 7365/);
+  });
+
   test('an entry needs a fault or an error', async () => {
     const { message } = await failureOf(sweeping(async (redis) => () => redis.get('k'), { accept: [{ reason: 'x' }] }));
     expect(message).toMatch(/accept\[0\]: give the fault, or the error of a failed recovery/);

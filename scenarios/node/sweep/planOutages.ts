@@ -60,10 +60,10 @@ export const planOutages = (
     const shards = firstsBy(kinds, ({ primary }) => primary).filter(
       ({ primary }) => world.applications.traps.world.replicasOf(primary).length > 0,
     );
-    const slots = firstsBy(
-      firstsBy(isCluster && keyed.length > 0 ? kinds : [], ({ connection }) => connection),
-      ({ key }) => keySlot(key as Bytes),
-    );
+    // Each connection gets a slot, also if another client has sent the same kind of command before it.
+    const ofConnections = (all: typeof kinds): typeof kinds => firstsBy(all, ({ connection }) => connection);
+    const moved = [...ofConnections(kinds), ...firstsBy(ofConnections(keyed), ({ pattern }) => pattern)];
+    const slots = firstsBy(isCluster && keyed.length > 0 ? moved : [], ({ key }) => keySlot(key as Bytes));
     const at = (places: typeof kinds, fault: Outage, isBefore: boolean): readonly PlannedOutage[] =>
       places.map(({ primary, key }) => ({
         ...{ fault, primary, key, isBefore, connections: connectionsTo(world, primary) },
