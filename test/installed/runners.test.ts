@@ -283,7 +283,8 @@ describe('where the verdict cannot be seen', () => {
     const { output } = runFile(`require('faultline/test').simulate({ deployment: 'standalone' }, async (sim) => {
       for (const word of ['first', 'second']) {
         console.log('before the', word);
-        await sim.everyFault(() => sim.node('n1').call('GET', word).then(() => console.log('in the', word)));
+        const work = () => sim.node('n1').call('GET', word).then(() => console.log('in the', word));
+        await sim.everyFault(work, { withinMs: Infinity });
       }
       console.log('end');
     });`);
