@@ -16,6 +16,8 @@ const PAGES = globSync(['README*.md', 'docs/**/*.md', 'scenarios/examples/**/*.{
 const CODES = Object.values(ADVISED).map(optionCode);
 const OPTION = /\b(?:socketTimeout|commandTimeout|reconnectOnError|keepAlive|pingInterval): .*/g;
 const SHOWN = [ADVISED.commandTimeout, ADVISED.reconnectOnError];
+const IN_GUIDE = [...SHOWN, ADVISED.maxRetriesPerRequest, ADVISED.retryStrategy];
+const IN_STARTER = [...SHOWN, ADVISED.socketTimeout];
 
 /** Returns the options whose text differs from the advice. TypeScript may need the type of a parameter. */
 const deviationsIn = (text: string): readonly string[] =>
@@ -29,10 +31,10 @@ test('the manual and the examples set each option as a sweep advises it', () => 
 });
 
 test.for([
-  ['the guide', readPage('docs/guides/every-fault.md')],
-  ['a starter test in JavaScript', starterTest('a.test.js', 'managed', shapeTopology('managed')).text],
-  ['a starter test in TypeScript', starterTest('a.test.ts', 'managed', shapeTopology('managed')).text],
-] as const)('%s has the advised options with their prices', ([, text]) => {
+  ['the guide', readPage('docs/guides/every-fault.md'), IN_GUIDE],
+  ['a starter test in JavaScript', starterTest('a.test.js', 'managed', shapeTopology('managed')).text, IN_STARTER],
+  ['a starter test in TypeScript', starterTest('a.test.ts', 'managed', shapeTopology('managed')).text, IN_STARTER],
+] as const)('%s has the advised options with their prices', ([, text, shown]) => {
   expect(deviationsIn(text)).toEqual([]);
-  for (const { name, price } of SHOWN) for (const piece of [`${name}: `, ...price]) expect(text).toContain(piece);
+  for (const { name, price } of shown) for (const piece of [`${name}: `, ...price]) expect(text).toContain(piece);
 });
