@@ -93,6 +93,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/runner',
   'scenarios/node/real',
   'scenarios/node/live',
+  'scenarios/node/service',
   'scenarios/api',
   'scenarios/cli/documents',
   'scenarios/cli/output',
@@ -105,6 +106,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/cli/compare',
   'scenarios/cli/view',
   'scenarios/cli/up',
+  'scenarios/cli/sweep',
   'scenarios/cli/catalog',
   'scenarios/cli',
   'viz/texts',
@@ -138,6 +140,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'scenarios/node': ['acorn', 'eslint-scope', 'resolve.exports', 'yaml'],
   'scenarios/node/io': ['cli-table3', 'picocolors', 'string-width', 'wrap-ansi'],
   'scenarios/node/postgres': ['@electric-sql/pglite', 'pg-protocol'],
+  'scenarios/node/service': ['cross-spawn'],
   'scenarios/api': ['fast-check'],
   'scenarios/cli': [
     'commander',

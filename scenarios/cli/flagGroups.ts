@@ -10,7 +10,11 @@ const GROUPED_FLAGS_MIN = 20;
 
 /** The groups in the order in which they are listed, each with its everyday flags first. */
 const groupsOf = (): readonly (readonly [heading: string, flags: string])[] => [
-  [translate`Runs:`, 'seed seeds only budget pairs pair-seeds within upgrade-to vary workers fresh verify shard'],
+  [translate`Request:`, 'url call set-up set-up-each-round optional'],
+  [
+    translate`Runs:`,
+    'seed seeds only budget pairs pair-seeds within recover upgrade-to vary workers jobs fresh verify shard',
+  ],
   [translate`Search:`, 'objective stop-at-first check runs keep mutate shrink resume inject-bug queue machines'],
   [translate`Connections:`, 'port client tls-cert tls-key tls-ca max-recording stop-on-eof'],
   [translate`Requirements:`, 'require fail-on baseline accept cache module property excuses'],

@@ -16,6 +16,7 @@ export const EXAMPLES = (): string =>
       ['faultline check compose.yaml', translate`Find out which faults your deployment survives`],
       ["faultline check compose.yaml --require 'rpo<=1s,rto<=15s'", translate`Use it as a CI gate`],
       ['faultline explain /var/log/redis', translate`Explain an outage from its logs`],
+      ["faultline sweep managed --url 'http://127.0.0.1:{port}/' -- ./app", translate`Try each fault on your service`],
       ['faultline up sentinel -- pytest', translate`Run tests that inject faults through FAULTLINE_URL`],
       ['faultline explore cluster/random --binary src/valkey-server', translate`Search your build for bugs`],
     ],
@@ -29,7 +30,7 @@ export const EXAMPLES = (): string =>
 const COMMAND_WIDTH_MAX = 64;
 
 const examples = (rows: readonly (readonly [command: string, what: string])[], last: string = ''): string => {
-  const width = Math.max(...rows.map(([command]) => command.length).filter((length) => length <= COMMAND_WIDTH_MAX));
+  const width = Math.max(2, ...rows.map(([command]) => command.length).filter((length) => length <= COMMAND_WIDTH_MAX));
   const lines = rows.map(([command, what]) =>
     `  ${command.length > width && what !== '' ? `${command}\n  ${' '.repeat(width)}` : command.padEnd(width)}  ${what}`.trimEnd(),
   );
@@ -166,6 +167,25 @@ export const CLAIMS_EXAMPLES = (): string =>
       ['faultline claims --check claims.md', translate`Verify that the file is up to date`],
     ],
     translate`Exit status: 0 all verdicts are as recorded and the file is up to date; 1 a verdict or the file differs; 2 invalid usage or unreadable input.`,
+  );
+
+export const SWEEP_EXAMPLES = (): string =>
+  examples(
+    [
+      [
+        "faultline sweep managed --url 'http://127.0.0.1:{port}/products' --optional -- python app.py",
+        translate`Check that a page works without its cache`,
+      ],
+      [
+        "faultline sweep compose.yaml --call './place-order.sh' --set-up './seed.sh' -- ./server",
+        translate`Check that an order is written once, on your own deployment`,
+      ],
+      [
+        "faultline sweep standalone --url 'http://127.0.0.1:{port}/' --only frozen -- gunicorn -b '127.0.0.1:{port}' app:app",
+        translate`Repeat one fault`,
+      ],
+    ],
+    translate`Exit status: 0 passed; 1 a failure or a stale entry of --accept; 2 invalid usage, or the service does not work without a fault.`,
   );
 
 export const UP_EXAMPLES = (): string =>

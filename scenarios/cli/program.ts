@@ -37,7 +37,7 @@ import {
 } from './helpExamples.ts';
 import { addExplain } from './explainFlags.ts';
 import { addRun } from './runFlags.ts';
-import { addInject, addUp } from './liveCommands.ts';
+import { addInject, addSweep, addUp } from './liveCommands.ts';
 import {
   AGAINST,
   AGAINST_MODULE,
@@ -82,6 +82,7 @@ const COMMAND_NAMES: readonly string[] = [
   'claims',
   'server',
   'view',
+  'sweep',
   'up',
   'inject',
   'help',
@@ -160,6 +161,7 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   program.commandsGroup(translate`Understand an outage:`);
   addExplain(program, finish);
   program.commandsGroup(translate`Test an application in any language:`);
+  addSweep(program, finish, argv);
   addUp(program, finish, argv);
   addInject(program, finish);
   program.commandsGroup(translate`Compare with real servers:`);

@@ -106,8 +106,10 @@ export class AppTraffic implements AppRequestIndex {
   writtenReplica: string | null = null;
   readonly scripts: AppScripts;
   readonly health: AppHealth;
-  /** Called for each reply, including those to handshakes and inside a transaction. It must not affect the run. */
-  onReply: ((sent: SentCommand, reply: Reply) => void) | null = null;
+  /** Called for each reply, including those to handshakes and inside a transaction. They must not affect the run. */
+  readonly replyObservers: Set<(sent: SentCommand, reply: Reply) => void> = new Set();
+  /** The same for each command that a node replicates for one of the application's, with its database. */
+  readonly effectObservers: Set<(sent: SentCommand, effect: readonly Bytes[], database: number) => void> = new Set();
   /**
    * The server that executed each idempotent write, such as SADD. If the reply was lost, a retry that succeeds on the
    * same server without changing anything shows that the first attempt took effect.
@@ -194,6 +196,7 @@ export class AppTraffic implements AppRequestIndex {
       if (sent.isOver) history.complete(sent.operation, 'unknown', micros(now()), cause);
     }
     this.context.log?.executed(sent, argv, database);
+    for (const observe of this.effectObservers) observe(sent, argv, database);
     uses.executed(sourceOf(sent, argv), argv, sent.operation);
     return sent.operation;
   }
@@ -296,7 +299,7 @@ export class AppTraffic implements AppRequestIndex {
     const error = reply instanceof ErrorReply ? reply.text : null;
     this.complete(sent, error === null ? 'ok' : 'failed');
     this.context.log?.ended(sent, 'answered', reply);
-    this.onReply?.(sent, reply);
+    for (const observe of this.replyObservers) observe(sent, reply);
     if (error === null ? isScriptLoad(name, sent.argv) : error.startsWith('NOSCRIPT'))
       this.scripts.continues(sent, now());
     if (!isData && now() - sentAt > LATE_MICROS) health.unheard(sentAt);

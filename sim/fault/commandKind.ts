@@ -9,7 +9,7 @@ import { MICROS_PER_MS, MS_PER_DAY, micros } from '../../engine/core/units.ts';
 import { isHandshake } from '../world/client/commands/appCommands.ts';
 import { patternFormProblem, patternOf } from '../world/client/commands/commandPattern.ts';
 import type { PlanEntry } from '../model/scenario.ts';
-import { text, whole } from '../base/schema/parameters.ts';
+import { flag, text, whole } from '../base/schema/parameters.ts';
 import { unknownName } from '../base/text/nearest.ts';
 import { phrase } from '../base/text/phrase.ts';
 import type { CommandFault, StepKindName } from '../base/text/stepKindName.ts';
@@ -156,6 +156,8 @@ const check = (entry: PlanEntry): void => {
     );
   if (entry.forMs !== undefined && !COMMAND_FAULTS[name].lasts)
     throw new PlanError(said`${name} has no duration; only delayed, paused and full take forMs`);
+  if (entry.with?.['hasWritten'] === true && COMMAND_FAULTS[name].side === 'request')
+    throw new PlanError(said`${name} begins before the command is executed, so it does not take hasWritten`);
 };
 
 const checkIn = ({ commands: { senders, failsOver } }: FaultDependencies, entry: PlanEntry): void => {
@@ -177,6 +179,7 @@ export const COMMAND_KIND: KindRow = {
     },
     may: {
       nth: whole('matches', 'which match is hit, counted from 1 (default: the next)', { min: 1, max: NTH_MAX }),
+      hasWritten: flag('count only the replies to commands that have changed data, such as the poll that got a job'),
       untilMicros: whole('µs', 'the time at which the wait ends; recordings of `everyFault` use it', {
         max: MS_PER_DAY * MICROS_PER_MS,
       }),

@@ -47,7 +47,7 @@ export const readConfig = (file: string, text: string = readTextFile(file)): Con
   };
   const problems = new LocatedProblems((key) => `${file}:${lineOf(key)}: ${key === '' ? 'file' : key}`);
   checkVariables(tree, problems);
-  const values = readField(CONFIG, plain(tree), '', { problems, isSaved: false }) as Config;
+  const values = readField(CONFIG, plainYaml(tree), '', { problems, isSaved: false }) as Config;
   problems.throwAll();
   const placement = entryAt(tree, 'placement')?.value;
   return { file, values, lineOf, placementText: placement?.kind === 'map' ? onSameLines(placement) : null };
@@ -94,12 +94,13 @@ const linesIn = (value: YamlValue, key: string): readonly (readonly [string, num
 /** Keys that may be empty, because a user may comment out all their items. Any other empty value is an error. */
 const MAY_BE_EMPTY: readonly string[] = ['accept', 'findings', 'omissions', 'overrides', 'profiles', 'env'];
 
-const plain = (value: YamlValue): unknown => {
+/** Returns the data of a YAML tree. */
+export const plainYaml = (value: YamlValue): unknown => {
   if (value.kind === 'scalar') return value.value;
-  if (value.kind === 'list') return value.items.map(plain);
+  if (value.kind === 'list') return value.items.map(plainYaml);
   return Object.fromEntries(
     [...value.entries]
-      .map(([name, entry]) => [name, plain(entry.value)] as const)
+      .map(([name, entry]) => [name, plainYaml(entry.value)] as const)
       .filter(([name, inner]) => inner !== null || !MAY_BE_EMPTY.includes(name)),
   );
 };

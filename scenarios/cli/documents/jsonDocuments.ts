@@ -28,6 +28,7 @@ import type { BaselineComparison, CheckInputs } from './baselineDocument.ts';
 import type { EnvironmentComparison } from './compareDocument.ts';
 import type { ExploreReport } from './exploreDocument.ts';
 import type { CampaignReport, VariedRow } from './campaignDocument.ts';
+import type { SweepReport } from './sweepDocument.ts';
 
 interface Replayable {
   /** The command that shows this run in full. */
@@ -238,6 +239,8 @@ export interface JsonDocuments {
   readonly 'list --targets': readonly TargetRow[];
   /** One element for each invariant. */
   readonly 'list --checks': readonly InvariantRow[];
+  /** The result of each fault, and the failures with their evidence. */
+  readonly sweep: SweepReport;
   /** One document per line: `ready` first, then each `event`, and `result` last. */
   readonly up:
     | {

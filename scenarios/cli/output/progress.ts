@@ -22,23 +22,29 @@ const isTerminal = (): boolean => process.stderr.isTTY === true;
 /** The interval between progress lines. It is long, so that short commands print none and long logs stay readable. */
 const LINE_EVERY_MS = 30_000;
 
-/** Prints progress lines when stderr is not a terminal, at most one per `LINE_EVERY_MS`. */
+/** Prints progress lines when stderr is not a terminal, at most one per interval. */
 class ThrottledLines {
-  private nextAt = performance.now() + LINE_EVERY_MS;
+  private readonly everyMs: number;
+  private nextAt: number;
+
+  constructor(everyMs: number = LINE_EVERY_MS) {
+    this.everyMs = everyMs;
+    this.nextAt = performance.now() + everyMs;
+  }
 
   say(text: () => string): void {
     const now = performance.now();
     if (now < this.nextAt) return;
-    this.nextAt = now + LINE_EVERY_MS;
+    this.nextAt = now + this.everyMs;
     process.stderr.write(`${text()}\n`);
   }
 }
 
 /** Creates a progress display. `total` is null if the amount of work is unknown. */
-export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'): Progress => {
+export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds', lineEveryMs?: number): Progress => {
   if (quiet) return SILENT;
   if (!isTerminal()) {
-    const lines = new ThrottledLines();
+    const lines = new ThrottledLines(lineEveryMs);
     return {
       update: (done) =>
         lines.say(() =>

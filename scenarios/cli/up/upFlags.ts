@@ -37,11 +37,20 @@ export interface UpFlags extends DeploymentFlags {
   readonly verbose?: boolean;
 }
 
+/** Returns the option `tls`, if its flags are given. Throws `ConfigError` if one is missing. */
+export const parseTls = ({
+  tlsCert: cert,
+  tlsKey: key,
+  tlsCa: ca,
+}: Pick<UpFlags, 'tlsCert' | 'tlsKey' | 'tlsCa'>): Pick<UpOptions, 'tls'> => {
+  if ((cert ?? key ?? ca) === undefined) return {};
+  if (cert === undefined || key === undefined) throw new ConfigError(said`TLS requires both --tls-cert and --tls-key`);
+  return { tls: { cert, key, ...(ca === undefined ? {} : { ca }) } };
+};
+
 /** Validates the flags of `up` and converts them to options. Throws a `ConfigError` that names the invalid flag. */
 export const parseUpFlags = (flags: UpFlags): UpOptions => {
-  const { seed, client, port, tlsCert: cert, tlsKey: key, tlsCa: ca, require, accept = [], maxRecording } = flags;
-  if ((cert ?? key ?? ca) !== undefined && (cert === undefined || key === undefined))
-    throw new ConfigError(said`TLS requires both --tls-cert and --tls-key`);
+  const { seed, client, port, require, accept = [], maxRecording } = flags;
   const recordingBytesMax = maxRecording === undefined ? undefined : parseAmount(maxRecording, false);
   if (recordingBytesMax === null)
     throw new ConfigError(said`--max-recording: expected a size such as 512MB, got '${maxRecording ?? ''}'`);
@@ -51,26 +60,26 @@ export const parseUpFlags = (flags: UpFlags): UpOptions => {
     ...(seed === undefined ? {} : { seed: parseSeed(seed) }),
     ...(client === undefined ? {} : { clients: client }),
     ...(port === undefined ? {} : { port: parsePort(port) }),
-    ...(cert === undefined || key === undefined ? {} : { tls: { cert, key, ...(ca === undefined ? {} : { ca }) } }),
+    ...parseTls(flags),
     ...(require === undefined ? {} : { require }),
     ...(recordingBytesMax === undefined ? {} : { recordingBytesMax }),
   };
 };
 
 /**
- * Loads the target of `up`. A scenario keeps its plan and clients; a plain deployment has neither. Throws
+ * Loads the target of `up` or `sweep`. A scenario keeps its plan and clients; a plain deployment has neither. Throws
  * `ScenarioError` or `ConfigError`.
  */
-export const upScenario = (target: string | undefined, flags: UpFlags): ResolvedScenario => {
-  const scenario = scenarioAt(target, flags);
+export const upScenario = (target: string | undefined, flags: DeploymentFlags, command = 'up'): ResolvedScenario => {
+  const scenario = scenarioAt(target, flags, command);
   return flags.failoverDelay === undefined ? scenario : withDelay(scenario, flags.failoverDelay);
 };
 
-const scenarioAt = (target: string | undefined, flags: UpFlags): ResolvedScenario => {
+const scenarioAt = (target: string | undefined, flags: DeploymentFlags, command: string): ResolvedScenario => {
   const { file } = flags;
   if ((target === undefined) === (file === undefined))
     throw new ConfigError(
-      said`up: specify one of ${SHAPES.join(', ')}, a scenario or a deployment file, or else use -f`,
+      said`${command}: specify one of ${SHAPES.join(', ')}, a scenario or a deployment file, or else use -f`,
     );
   const idle = ({ deployment, scenario }: Input): ResolvedScenario => idleScenario(deployment ?? scenario.topology);
   if (target === undefined) return idle(loadMergedFiles(file ?? [], NO_CUSTOM_MODULES, flags));

@@ -3,7 +3,6 @@
  * deployment in between, so the plan outlives a run.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { keySlot } from '../../../engine/index.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
@@ -17,7 +16,7 @@ import { CallWatch } from './callWatch.ts';
 import { type HangUp, HangWatch } from './hangWatch.ts';
 import type { RoundClock } from '../sweep/outageSteps.ts';
 import { outageLines } from '../sweep/outageTable.ts';
-import { type Outage, type PlannedOutage, isAway } from '../sweep/outages.ts';
+import { type Outage, type PlannedOutage } from '../sweep/outages.ts';
 import { Round, isOutage } from '../sweep/round.ts';
 import { LIVE_FAULTS, type RoundEndRequest, type RoundRequest } from './roundRequests.ts';
 import { type PlannedFault, type SweepPlan, type Trial, planSweep } from '../sweep/sweepPlan.ts';
@@ -34,18 +33,12 @@ import {
 } from '../sweep/sweepText.ts';
 import { RoundRecovery, type UsualClients, runningWork } from './roundRecovery.ts';
 import { notTried, remarkLines, textsOf } from '../sweep/remarks.ts';
+import { REAL_LENGTHS_MS, REAL_RECONNECT_MS_MAX, inRealTime, missedShard, realOutageName } from './realTimeFaults.ts';
 
-/** A delay takes real time here, so the default has no long one. */
-const LENGTHS_MS: readonly number[] = [200, 3000];
-/** A client sits out a restart in real time. Skipping a long one would only put the servers' clocks ahead of its own. */
-const RESTART_MS = 2000;
-/** Many clients reconnect only at their next command, so waiting for that would make each outage slow. */
-const RECONNECT_MS_MAX = 500;
 /** Twice the default `socket_timeout` of redis-py 8. */
 const TIMEOUT_MS = 10_000;
 const ERROR_LENGTH_MAX = 40;
 const UNCHECKED = 'emptied (needs the recovery check)';
-const OTHER_SLOTS = 'an outage that may have missed its shard, since the keys change between rounds (use fixed keys)';
 
 /** The fault of a round, with the arguments of the step `atCommand` that has the same effect. */
 export interface RoundFault extends Omit<RoundOutage, 'kind'> {
@@ -162,7 +155,7 @@ export class LiveSweep {
     const fault = number === undefined ? null : this.clean?.trials[number - 1];
     if (fault === undefined)
       throw new LiveError(said`the sweep has no fault ${number ?? 0}; begin with a round without a number`);
-    if (isFirst) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: LENGTHS_MS, ...options }, null];
+    if (isFirst) [this.options, this.clean] = [{ kinds: LIVE_FAULTS, lengthsMs: REAL_LENGTHS_MS, ...options }, null];
     const [clock, usual] = [this.clockFor(fault), fault === null ? null : this.clean?.background];
     const running = usual?.periodic.length ? await runningWork(this.live.run.world, clock, usual) : new Set<string>();
     this.current?.call.release();
@@ -211,11 +204,11 @@ export class LiveSweep {
       ...(options.recovery === true ? (background?.unjudged ?? []) : []),
     ];
     const missed = [
-      ...(usesOtherSlots(round) ? [OTHER_SLOTS] : []),
+      ...missedShard(round),
       ...(round.outage !== null && round.isTooEarly && round.whyVoid === null
-        ? [`${round.outage.fault} for a connection that the block opens (use each client before the block)`]
+        ? [notTried(`${round.outage.fault} for a connection that the block opens (use each client before the block)`)]
         : []),
-    ].map(notTried);
+    ];
     return {
       faults: trials.length,
       outages: trials.filter(isOutage).length,
@@ -293,7 +286,7 @@ export class LiveSweep {
       sleep,
       skip: (ms) => (isFelt() ? sleep(ms) : skip(ms)),
       act: (change) => live.act(change),
-      reconnectMsMax: RECONNECT_MS_MAX,
+      reconnectMsMax: { outage: REAL_RECONNECT_MS_MAX },
     };
   }
 
@@ -335,14 +328,7 @@ export class LiveSweep {
       throw new LiveError(
         said`no command was sent, so no fault was tried; handshakes, PING and commands to sentinels do not count`,
       );
-    // The servers' time cannot be skipped while the caller's code runs, so a silent primary is replaced before that.
-    const outages = plan.outages
-      .filter((one) => this.isJudgeable(one))
-      .map(({ forMs, ...one }) => ({
-        ...one,
-        ...(forMs !== undefined && !isAway(one) && { forMs: RESTART_MS }),
-        ...(one.fault === 'silent' && { isBefore: true }),
-      }));
+    const outages = plan.outages.filter((one) => this.isJudgeable(one)).map(inRealTime);
     const trials = [...plan.faults, ...outages];
     if (trials.length === 0)
       throw new LiveError(
@@ -353,24 +339,13 @@ export class LiveSweep {
   }
 }
 
-/** Both restarts have the same length here, so the name says which is over before the call. */
 const rowOf = (outage: PlannedOutage, { hasRaised, error }: RoundEndRequest, tookMs: number): OutageRow => ({
   fault: outage.fault,
-  name: `${outageText(outage)}${outage.fault === 'restarted' && outage.isBefore ? ', earlier' : ''}`,
+  name: realOutageName(outage),
   got: hasRaised === true ? 'error' : 'result',
   ...(error !== undefined && { error: summaryOf({ message: error }, { redact: (text) => text }, ERROR_LENGTH_MAX) }),
   waitedMs: Math.round(tookMs),
 });
-
-/** An outage of one shard is aimed at the first round's key, and a real client's random keys do not repeat. */
-const usesOtherSlots = ({ outage, own, world }: Round): boolean => {
-  if (outage === null || outage.key === null || outage.fault === 'restarted' || outage.fault === 'resetTwice')
-    return false;
-  const slots = new Set(own.flatMap(({ subjects }) => subjects.flatMap(({ keys }) => keys.map((key) => keySlot(key)))));
-  return (
-    world.groups.of(outage.primary).topology.cluster !== undefined && slots.size > 0 && !slots.has(keySlot(outage.key))
-  );
-};
 
 const coveringIndexes = (accept: readonly AcceptedFault[], trial: Trial): readonly number[] =>
   accept.flatMap((entry, index) => (covers(entry, trial) ? [index] : []));

@@ -119,7 +119,7 @@ export const watchMissingCommands = (world: World, found: (command: MissingComma
     else if (sent.name === 'exec' && sent.transaction !== 'queued')
       for (const [index, queued] of sent.transaction.entries()) look(queued, itemsOf(reply)[index]);
   };
-  for (const { traffic } of world.applications.runs) traffic.onReply = look;
+  for (const { traffic } of world.applications.runs) traffic.replyObservers.add(look);
 };
 
 /** How the user of one test runner selects a version, selects a real server, and expects a missing command. */

@@ -48,6 +48,10 @@ interface Use {
   state: 'untried' | 'tried' | 'matched';
 }
 
+export interface StaleEntry extends Use {
+  readonly state: 'untried' | 'tried';
+}
+
 const STALE_REASONS = {
   untried: 'The sweep tries no such fault. Check the entry, and the options kinds and lengthsMs.',
   tried: 'Its fault was tried, and the test no longer fails in this way. If the bug is fixed, remove the entry.',
@@ -99,15 +103,18 @@ export class AcceptedFailures {
     return run.hasRecorded ? 'refused' : 'accepted';
   }
 
-  /** Throws if an entry has matched no failure. Otherwise the bug that it names could return unseen. */
+  /** The entries that have matched no failure. The bug that one names could return unseen. */
+  get stale(): readonly StaleEntry[] {
+    return [...this.uses.values()].flatMap(({ state, ...use }) => (state === 'matched' ? [] : { ...use, state }));
+  }
+
+  /** Throws if an entry is stale. */
   checkAllMatched(): void {
-    const stale = [...this.uses.values()].flatMap(({ state, ...use }) =>
-      state === 'matched' ? [] : [{ ...use, why: STALE_REASONS[state] }],
-    );
+    const { stale } = this;
     if (stale[0] === undefined) return;
     const lines = [
       `sim.everyFault: ${stale.length === 1 ? 'an entry of accept matches' : `${stale.length} entries of accept match`} no failure.`,
-      ...stale.flatMap(({ entry, why }) => [`  ${entryText(entry)}`, `    ${why}`]),
+      ...stale.flatMap(({ entry, state }) => [`  ${entryText(entry)}`, `    ${STALE_REASONS[state]}`]),
     ];
     throw withFrames(new ScenarioError(lines.join('\n')), framesOf(stale[0].origin));
   }

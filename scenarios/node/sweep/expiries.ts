@@ -4,6 +4,7 @@
  *
  * A word of a step has at most 400 characters, so the scripts have short names: `r` is `redis.call`, and `o` the reply.
  */
+import { type Bytes, keySlot } from '../../../engine/index.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { OutageSteps } from './outageSteps.ts';
 
@@ -34,6 +35,15 @@ export const hasExpiringFields = ({ observers }: World): boolean => observers.le
 
 export const primariesOf = ({ views }: World): readonly string[] =>
   views.flatMap(({ name, role, process }) => (role === 'primary' && process.state === 'running' ? name : []));
+
+/** Returns the primary that serves a key of a group. */
+export const ownerOf = (
+  world: World,
+  { group, key }: { readonly group: string; readonly key: Bytes },
+): string | undefined =>
+  world.groups.of(group).topology.cluster === undefined
+    ? primariesOf(world).find((name) => world.groups.of(name).name === group)
+    : world.observers.clusterWatch.owner(keySlot(key))?.name;
 
 const extending = (command: string, ...rest: readonly string[]): string =>
   `if t>ARGV[1]+0 then o={r(${[`'${command}'`, 'k', `('%.0f'):format(math.max(1,t+ARGV[2]))`, ...rest].join()})} end`;

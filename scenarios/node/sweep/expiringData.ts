@@ -5,9 +5,8 @@
  * Invariant: only what expires or has expired in the run is touched. A key that has lost its expiry is a bug.
  */
 import { TEXT_MAX, WORDS_MAX } from '../../../sim/base/schema/parameters.ts';
-import { type Bytes, keySlot } from '../../../engine/index.ts';
-import type { World } from '../../../sim/run/world.ts';
-import { forEachField, forEachKey, hasExpiringFields, primariesOf } from './expiries.ts';
+import type { Bytes } from '../../../engine/index.ts';
+import { forEachField, forEachKey, hasExpiringFields, ownerOf, primariesOf } from './expiries.ts';
 import type { OutageSteps } from './outageSteps.ts';
 
 /** A key or a field with an expiry. */
@@ -66,11 +65,6 @@ export const saveExpiring = async (steps: OutageSteps): Promise<ExpiringData> =>
     }
   return { atMs: steps.nowMs, items };
 };
-
-const ownerOf = (world: World, { group, key }: Expiring): string | undefined =>
-  world.groups.of(group).topology.cluster === undefined
-    ? primariesOf(world).find((name) => world.groups.of(name).name === group)
-    : world.observers.clusterWatch.owner(keySlot(key))?.name;
 
 /** Makes what expires equal to `usual`, beginning with the keys that are `used`. Returns the keys that it has changed. */
 export const putBack = async (

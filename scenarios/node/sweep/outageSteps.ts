@@ -20,8 +20,8 @@ export interface RoundClock {
   skip(ms: number): Promise<void>;
   /** Calls a function that injects a step. */
   act(change: () => void): void;
-  /** How long clients may take to reconnect after an outage, if that costs real time. */
-  readonly reconnectMsMax?: number;
+  /** How long clients may take to reconnect after each kind of fault, if that costs real time. */
+  readonly reconnectMsMax?: { readonly atCommand?: number; readonly outage?: number };
 }
 
 /** A line of a regression test. */

@@ -33,7 +33,7 @@ const firstsBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown):
 
 /** `isProgram` says whether a machine runs a program that can be started again. */
 export const planOutages = (
-  { world, own }: Round,
+  { world, own }: Pick<Round, 'world' | 'own'>,
   isProgram: (machine: string) => boolean,
 ): readonly PlannedOutage[] => {
   const uses = own.flatMap(({ command, subjects }) => {

@@ -12,7 +12,6 @@ import type { OutageSteps } from './outageSteps.ts';
 import {
   type Background,
   type BackgroundProblem,
-  type IdlePeriod,
   RecoveryJudge,
   type Started,
   type WireProblem,
@@ -86,14 +85,30 @@ interface Attempts {
 
 /** A lost reply can execute the function's commands twice, so what works only twice must not be expected again. */
 const LEARNED_CALLS = 2;
-/** The time between the starts of the attempts, two minutes in all. It outlasts a circuit breaker of one minute. */
-const GAPS_MS: readonly number[] = [1000, 4000, 10_000, 15_000, 30_000, 30_000, 30_000];
-const GAP_MS_MAX = Math.max(...GAPS_MS);
 const LEARNED_CALL_MS = 10_000;
-/** A command is periodic if it succeeds in two such periods. */
-const PERIOD: IdlePeriod = { ms: 65_000, resultsMax: 2000 };
-/** The time between them. It outlasts the outages, so that work which ends by itself meanwhile is not expected back. */
-const PAUSE: IdlePeriod = { ms: 120_000, resultsMax: 2000 };
+const IDLE_RESULTS_MAX = 2000;
+
+/** How long the check waits. On the real clock, it cannot afford the times of a simulation. */
+export interface RecoveryTimes {
+  /** The time between the starts of the attempts. */
+  readonly gapsMs: readonly number[];
+  /** An attempt may take this long even if its gap is shorter. */
+  readonly callMsMin: number;
+  /** A command is periodic if it succeeds in two periods of this length, with a pause between them. */
+  readonly periodMs: number;
+  readonly pauseMs: number;
+}
+
+/**
+ * The attempts take two minutes, which outlasts a circuit breaker of one. The pause outlasts the outages, so that work
+ * which ends by itself meanwhile is not expected back.
+ */
+const SIMULATED_TIMES: RecoveryTimes = {
+  gapsMs: [1000, 4000, 10_000, 15_000, 30_000, 30_000, 30_000],
+  callMsMin: 0,
+  periodMs: 65_000,
+  pauseMs: 120_000,
+};
 const POLL_MS = 50;
 
 const repliesIn = (results: readonly CommandResult[]): ReadonlySet<string> =>
@@ -121,8 +136,12 @@ export class RecoveryCheck {
   readonly #functions: readonly RepeatedFunction[];
   readonly #wire: Wire;
   readonly #calls: LaterCalls;
+  readonly #times: RecoveryTimes;
+  readonly #gapMsMax: number;
 
-  constructor(calls: LaterCalls, functions: readonly RepeatedFunction[]) {
+  constructor(calls: LaterCalls, functions: readonly RepeatedFunction[], times: RecoveryTimes = SIMULATED_TIMES) {
+    this.#times = times;
+    this.#gapMsMax = Math.max(...times.gapsMs);
     this.#calls = calls;
     this.#steps = calls.steps;
     this.#functions = functions;
@@ -132,9 +151,10 @@ export class RecoveryCheck {
   /** The longest time that `learn` or `check` takes. */
   limitMs(baseline: UsualRecovery | null): number {
     const callsMs = this.#functions.map(
-      ({ index, tookMs, later }) => 2 * (baseline?.calls.get(index)?.tookMs ?? tookMs) + laterMsMax(later) + GAP_MS_MAX,
+      ({ index, tookMs, later }) =>
+        2 * (baseline?.calls.get(index)?.tookMs ?? tookMs) + laterMsMax(later) + this.#gapMsMax,
     );
-    return (GAPS_MS.length + 1) * callsMs.reduce((sum, ms) => sum + ms, GAP_MS_MAX);
+    return (this.#times.gapsMs.length + 1) * callsMs.reduce((sum, ms) => sum + ms, this.#gapMsMax);
   }
 
   async learn(): Promise<UsualRecovery> {
@@ -148,10 +168,12 @@ export class RecoveryCheck {
       sizes.push(await measureLasting(this.#steps));
     }
     const growth = growthIn(sizes, wire.results);
-    const periods = [await watchIdle(wire, clock, PERIOD)];
+    const idleFor = (ms: number): ReturnType<typeof watchIdle> =>
+      watchIdle(wire, clock, { ms, resultsMax: IDLE_RESULTS_MAX });
+    const periods = [await idleFor(this.#times.periodMs)];
     if (periods.some(({ results }) => results.length > 0)) {
-      await watchIdle(wire, clock, PAUSE);
-      periods.push(await watchIdle(wire, clock, PERIOD));
+      await idleFor(this.#times.pauseMs);
+      periods.push(await idleFor(this.#times.periodMs));
     }
     const background = backgroundOf(world, periods);
     const periodic = new Set(background.periodic.flatMap(({ work }) => [...work.keys()]));
@@ -191,7 +213,7 @@ export class RecoveryCheck {
     const recoveryNow = (keys: readonly Bytes[] = []): Recovery => {
       const [calls, unjudged] = [[] as FailedCalls[], [] as FailedAttempt[]];
       for (const one of all) {
-        const attempts = one.failed?.slice(0, GAPS_MS.length) ?? [];
+        const attempts = one.failed?.slice(0, this.#times.gapsMs.length) ?? [];
         const last = attempts.at(-1);
         if (last === undefined) continue;
         if (hasUsualReplies(one, last)) unjudged.push(last);
@@ -214,7 +236,7 @@ export class RecoveryCheck {
         workedAtMs: workedAtMs < Infinity ? workedAtMs : null,
       };
     };
-    for (const gapMs of GAPS_MS) if (await this.#attempt(judge, all, gapMs)) return recoveryNow();
+    for (const gapMs of this.#times.gapsMs) if (await this.#attempt(judge, all, gapMs)) return recoveryNow();
     const before = recoveryNow();
     const used = new Set(
       all.flatMap(({ calls, failed }) =>
@@ -223,7 +245,7 @@ export class RecoveryCheck {
     );
     const keys = isEmptied ? [] : await putBack(steps, baseline.expiring, used);
     if (keys.length === 0) return before;
-    await this.#attempt(judge, all, GAP_MS_MAX);
+    await this.#attempt(judge, all, this.#gapMsMax);
     const countOf = ({ calls, background }: Recovery): number => calls.length + background.length;
     return recoveryNow(countOf(recoveryNow()) < countOf(before) ? keys : []);
   }
@@ -252,13 +274,15 @@ export class RecoveryCheck {
     // One function may undo what another does, so all are called until each has worked once.
     // The background may also include what the learned calls have started.
     for (const one of isFailing() || all.some(({ calls }) => calls.length <= LEARNED_CALLS) ? all : []) {
-      one.calls.push(await this.#calls.call(one.repeated, gapMs + 2 * one.usual.tookMs));
+      one.calls.push(
+        await this.#calls.call(one.repeated, Math.max(gapMs, this.#times.callMsMin) + 2 * one.usual.tookMs),
+      );
       rejudge(one);
     }
     const hasRecovered = (): boolean => judge.background().length === 0 && !isFailing();
     for (let pollMs = POLL_MS; !hasRecovered(); pollMs *= 2) {
       if (clock.nowMs() >= endMs) return false;
-      await clock.sleep(Math.min(pollMs, GAPS_MS[0] as number, Math.ceil(endMs - clock.nowMs())));
+      await clock.sleep(Math.min(pollMs, this.#times.gapsMs[0] as number, Math.ceil(endMs - clock.nowMs())));
       // A client that shares its commands with periodic work is counted together with that.
       all.forEach(rejudge);
     }

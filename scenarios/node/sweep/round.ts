@@ -40,6 +40,8 @@ export interface AimedFault {
   readonly machine: string;
   readonly nth: number;
   readonly forMs?: number;
+  /** Whether `nth` counts only the commands that change data. */
+  readonly hasWritten?: boolean;
 }
 
 const POLL_MS = 10;
@@ -134,8 +136,9 @@ export class Round {
     // Arming takes a microsecond. So must the round without a fault, or its commands could come in another order.
     if (aimed === null) run.advance(run.nowMicros + 1);
     else {
-      const { pattern, fault, machine, nth, forMs } = aimed;
-      run.inject(atCommandStep(pattern, fault, { machine, nth, ...(forMs !== undefined && { forMs }) }));
+      const { pattern, fault, machine, nth, forMs, hasWritten } = aimed;
+      const step = atCommandStep(pattern, fault, { machine, nth, ...(forMs !== undefined && { forMs }) });
+      run.inject(hasWritten === true ? { ...step, with: { ...step.with, hasWritten } } : step);
     }
   }
 
@@ -316,11 +319,12 @@ export class Round {
   };
 
   /** Waits until, at two polls in a row, no broken connection lacks a successor and no earlier command a reply. */
-  private async awaitClients({ sleep, reconnectMsMax = OUTAGE_RECONNECT_MS_MAX }: RoundClock): Promise<void> {
+  private async awaitClients({ sleep, reconnectMsMax = {} }: RoundClock): Promise<void> {
     const { run } = this;
     const isAlive = (machine: string): boolean => run.world.process(machine)?.state !== 'dead';
     const { missingConnections } = run.world.applications.traps;
-    const [limitMs, pollMs] = this.outage === null ? [RECONNECT_MS_MAX, POLL_MS] : [reconnectMsMax, 5 * POLL_MS];
+    const { atCommand = RECONNECT_MS_MAX, outage = OUTAGE_RECONNECT_MS_MAX } = reconnectMsMax;
+    const [limitMs, pollMs] = this.outage === null ? [atCommand, POLL_MS] : [outage, 5 * POLL_MS];
     for (let [ms, calm] = [0, 0]; ms < limitMs && calm < 2; ms += pollMs) {
       const polledAt = run.nowMicros;
       await sleep(pollMs);

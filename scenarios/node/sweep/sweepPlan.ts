@@ -7,7 +7,7 @@ import type { SentCommand } from '../../../sim/applications/appTraffic.ts';
 import { type Passage, type Subject, passageLabel, patternFor } from '../../../sim/applications/traps/passage.ts';
 import { COMMAND_FAULTS, COMMAND_FAULT_NAMES } from '../../../sim/fault/commandKind.ts';
 import { groupBy } from '../../../sim/base/groupBy.ts';
-import { type SchemaFields, generated } from '../../../sim/base/schema/field.ts';
+import { type Field, type SchemaFields, generated } from '../../../sim/base/schema/field.ts';
 import { readAs } from '../../../sim/base/schema/readField.ts';
 import { FLAG, FREE_TEXT, listOf, record } from '../../../sim/base/schema/stored.ts';
 import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
@@ -24,7 +24,7 @@ import { directiveOf } from '../../../sim/model/topology/topology.ts';
 /** A kind of fault that `sim.everyFault` tries. */
 export type SweepFault = CommandFault | Outage;
 
-const KINDS: readonly SweepFault[] = [...COMMAND_FAULT_NAMES, ...OUTAGE_NAMES];
+export const SWEEP_FAULTS: readonly SweepFault[] = [...COMMAND_FAULT_NAMES, ...OUTAGE_NAMES];
 
 /** An entry of the option `accept` of `sim.everyFault`. */
 export interface AcceptedFailure {
@@ -60,7 +60,7 @@ export interface EveryFaultOptions {
   readonly optional?: boolean;
 }
 
-const KIND = oneOfNames(said`fault`, KINDS);
+const KIND = oneOfNames(said`fault`, SWEEP_FAULTS);
 
 const PATTERN = generated('', (value, path) => {
   const problem = patternFormProblem(readAs<string>(FREE_TEXT, value, path));
@@ -87,7 +87,7 @@ const ENTRY = record(
   },
 );
 
-const ACCEPTED_FAILURE = generated('', (value, path) => {
+export const ACCEPTED_FAILURE: Field = generated('', (value, path) => {
   const { fault, at, error, reason } = readAs<AcceptedFailure>(ENTRY, value, path);
   if (fault !== undefined) readAs(KIND, fault, `${path}.fault`);
   else if (error === undefined)
@@ -174,7 +174,12 @@ export interface SweepTargets {
   isProgram?(machine: string): boolean;
   /** Returns the source lines that led to a command. Absent if the clients run in other processes. */
   linesOf?(command: SentCommand): readonly string[];
+  /** Returns the pattern by which a fault finds the command in other rounds, if the keys of real clients vary. */
+  patternOf?(passage: Passage): string;
 }
+
+/** What a plan needs of the round without a fault. */
+export type SweptRound = Pick<Round, 'world' | 'own' | 'passages' | 'isLosable' | 'isHit'>;
 
 const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
   const groups = Map.groupBy(passages, (passage) => passage.command ?? passage);
@@ -211,7 +216,7 @@ const chosenOf = (alike: readonly SweptCommand[], repeats: number): readonly Swe
   alike.filter((_, index) => index < Math.max(1, repeats - 1) || (repeats > 1 && index === alike.length - 1));
 
 /** Whether a full server may refuse the command. One that evicts any key makes room instead. */
-const needsMemory = ({ world }: Round, request: Passage): boolean => {
+const needsMemory = ({ world }: SweptRound, request: Passage): boolean => {
   const spec = world.scenario.topology.processes.find(({ name }) => name === request.command?.connection.server);
   const adds = ({ name }: Subject): boolean => {
     const { categories, keySpecs } = factOf(name);
@@ -226,7 +231,7 @@ const needsMemory = ({ world }: Round, request: Passage): boolean => {
   );
 };
 
-const applies = (fault: CommandFault, command: SweptCommand, round: Round, targets: SweepTargets): boolean => {
+const applies = (fault: CommandFault, command: SweptCommand, round: SweptRound, targets: SweepTargets): boolean => {
   const { machine, sent, request, reply } = command;
   // The reply to MULTI matters only if it is lost, together with those of the whole transaction.
   const isResult = reply !== undefined && sent?.name !== 'multi';
@@ -249,8 +254,8 @@ const applies = (fault: CommandFault, command: SweptCommand, round: Round, targe
   }
 };
 
-export const planSweep = (round: Round, options: EveryFaultOptions, targets: SweepTargets): SweepPlan => {
-  const { kinds = KINDS, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
+export const planSweep = (round: SweptRound, options: EveryFaultOptions, targets: SweepTargets): SweepPlan => {
+  const { kinds = SWEEP_FAULTS, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
   const lengths = [...new Set(lengthsMs.map(Math.round))].sort((left, right) => left - right);
   const commands = commandsOf(round.own);
   const groups = groupBy(commands, (command) => likenessOf(command, targets));
@@ -258,7 +263,8 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
   const leftOut = new Map<string, number>();
   const all = commands.flatMap((command) => {
     const { machine, request, reply } = command;
-    const pattern = patternFor(((request ?? reply) as Passage).subjects[0]);
+    const first = (request ?? reply) as Passage;
+    const pattern = targets.patternOf?.(first) ?? patternFor(first.subjects[0]);
     if (!chosen.has(command)) leftOut.set(pattern, (leftOut.get(pattern) ?? 0) + 1);
     const tried = COMMAND_FAULT_NAMES.filter(
       (fault) => chosen.has(command) && kinds.includes(fault) && applies(fault, command, round, targets),
@@ -280,7 +286,8 @@ export const planSweep = (round: Round, options: EveryFaultOptions, targets: Swe
   );
   const untried = kinds.filter(
     (kind) =>
-      [...all, ...outages].every(({ fault }) => fault !== kind) && (!SPECIAL_KINDS.includes(kind) || kinds !== KINDS),
+      [...all, ...outages].every(({ fault }) => fault !== kind) &&
+      (!SPECIAL_KINDS.includes(kind) || kinds !== SWEEP_FAULTS),
   );
   const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
   return { faults, outages, untried, seen: commands.length, repeats: leftOut, taken };

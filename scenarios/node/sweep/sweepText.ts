@@ -82,12 +82,13 @@ export const outageSentence = ({ fault, primary, isBefore, programs = [] }: Plan
     case 'resharded':
       return `The call began while the slot of one of its keys was moving from ${primary} to another node.`;
     case 'down':
-      return 'The function was called while the servers refused connections.';
+      return 'The call came while the servers refused connections.';
     case 'frozen':
-      return 'The function was called while the servers accepted connections, but never replied.';
+      return 'The call came while the servers accepted connections, but never replied.';
     case 'emptied':
-      return 'The servers restarted without their data, and the function was called afterwards.';
+      return 'The servers restarted without their data, and the call came afterwards.';
     case 'downAtStart':
+      if (programs.length === 0) return 'The service started again while the servers were down.';
       return `After the body, ${listText(
         programs.map((name) => `'${name}'`),
         'and',
@@ -95,7 +96,8 @@ export const outageSentence = ({ fault, primary, isBefore, programs = [] }: Plan
   }
 };
 
-const replyText = (reply: Reply | undefined): string | null => {
+/** Returns a reply if it is a number, nil, a status or the code of an error, and otherwise null. */
+export const replyText = (reply: Reply | undefined): string | null => {
   if (reply === null || reply === NULL_ARRAY) return 'nil';
   if (reply instanceof Status) return bytesText(reply.text);
   if (reply instanceof ErrorReply) return bytesText(reply.code);
@@ -168,12 +170,14 @@ export const reactionSentence = (round: Round, clean: Round): string => {
   return COMMAND_FAULTS[aimed.fault].toSender !== undefined || !hit ? '' : retrySentence(round, clean, hit);
 };
 
-/** Names the commands that a sweep has left out as repeats. `option` says how to try them all. */
-export const untriedRepeats = (plans: readonly SweepPlan[], option: string): readonly Remark[] => {
+/** Names the commands that a sweep has left out as repeats. `option` says how to try them all, if that can be done. */
+export const untriedRepeats = (plans: readonly SweepPlan[], option: string | null): readonly Remark[] => {
   const repeats = plans.flatMap((plan) => [...plan.repeats]);
   const total = repeats.reduce((sum, [, count]) => sum + count, 0);
   const patterns = someText(repeats.map(([pattern]) => pattern));
-  return total === 0 ? [] : [notTried(`${counted(total, 'repeat')} of ${patterns} (${option} tries all)`)];
+  return total === 0
+    ? []
+    : [notTried(`${counted(total, 'repeat')} of ${patterns}${option === null ? '' : ` (${option} tries all)`}`)];
 };
 
 /** Names the faults that were left out for those that the test has armed itself. */
@@ -197,7 +201,7 @@ export const untriedLater = (kinds: readonly string[], shortenedMs: number | und
 };
 
 /** Names the commands that Redis refuses even without a fault, whose errors the code has swallowed. */
-export const unjudgedRefusals = ({ own }: Round): readonly Remark[] => {
+export const unjudgedRefusals = ({ own }: Pick<Round, 'own'>): readonly Remark[] => {
   const refused = remainingErrors(own.flatMap((passage) => resultsOf(passage, 0))).filter(
     ({ reply }) => !isDetour(reply),
   );

@@ -26,6 +26,8 @@ export interface Trap {
   readonly machine: string | undefined;
   readonly caught: (command: CaughtCommand) => void;
   readonly untilMicros: number;
+  /** Whether only the replies to commands that have changed data count. */
+  readonly hasWritten: boolean;
   /** The number of matches up to and including the one to hit. */
   left: number;
 }
@@ -46,8 +48,9 @@ export interface TrapWorld {
   replicasOf(server: string): readonly NodeView[];
 }
 
-const isCounted = ({ fault, machine, pattern }: Trap, passage: Passage): boolean =>
+const isCounted = ({ fault, machine, pattern, hasWritten }: Trap, passage: Passage): boolean =>
   COMMAND_FAULTS[fault].side === passage.side &&
+  (!hasWritten || Boolean(passage.command?.operation)) &&
   (machine ?? passage.machine) === passage.machine &&
   matchesPassage(pattern, passage);
 
@@ -80,6 +83,7 @@ export class CommandTraps implements UserCommands {
       machine: entry.target,
       left: numberOf(entry, 'nth', 1),
       untilMicros: numberOf(entry, 'untilMicros', Infinity),
+      hasWritten: entry.with?.['hasWritten'] === true,
       caught: (command) => (isArmed ? caught(command) : command.release()),
     };
     this.traps.add(trap);

@@ -1,0 +1,260 @@
+/** One round of a service with a fault: the request, the end of the fault, and the recovery check. */
+import type { OutageRow } from '../../../sim/model/results/testActions.ts';
+import { missedShard } from '../live/realTimeFaults.ts';
+import { WITHIN_MS, waitLimitMs } from '../sweep/awayCalls.ts';
+import { primariesOf } from '../sweep/expiries.ts';
+import { LaterCalls } from '../sweep/laterCalls.ts';
+import { OutageSteps } from '../sweep/outageSteps.ts';
+import { isAway } from '../sweep/outages.ts';
+import {
+  breakagesOf,
+  excusesOf,
+  isUsable,
+  optionalText,
+  slownessText,
+  unjudgedEmptied,
+} from '../sweep/recoveryText.ts';
+import { type Remark, notJudged } from '../sweep/remarks.ts';
+import { Round, isOutage } from '../sweep/round.ts';
+import type { Trial } from '../sweep/sweepPlan.ts';
+import { lengthText, someText } from '../sweep/sweepText.ts';
+import { Activity } from './activity.ts';
+import type { UsualService } from './learnService.ts';
+import type { RealClock } from './realClock.ts';
+import type { ServiceAnswer } from './serviceCall.ts';
+import { recoveryCheckOf } from './serviceRecovery.ts';
+import { awaitPort, prepareRound, setUpOnce } from './serviceStart.ts';
+import type { Testbed } from './testbed.ts';
+import { UNAWAITED_MS, type WriteFindings } from './usualRequest.ts';
+
+/**
+ * The ways in which a service can fail:
+ *
+ * - `exit`: its process has ended.
+ * - `slow`: a request has taken too long.
+ * - `unrecovered`: after the fault, its requests, its listeners or its periodic work have stayed broken.
+ * - `error`: a request has failed although Redis is optional.
+ * - `twice`: a write that adds was executed more often than without a fault.
+ * - `unwritten`: a request has succeeded without a write that it usually makes.
+ */
+export type ServiceVerdict = 'exit' | 'slow' | 'unrecovered' | 'error' | 'twice' | 'unwritten';
+
+export interface ServiceFailure {
+  readonly verdict: ServiceVerdict;
+  /** It has no measured numbers, so that it is the same in each sweep. */
+  readonly message: string;
+}
+
+/** The time of a round's wait for the servers that is not skipped. It covers a restart. */
+const FELT_MS = 6000;
+/** `down` lasts at least this long, since a client may give up or crash only at its later attempts to connect. */
+const DOWN_MS_MIN = 3000;
+/** A write that a client has queued gets this long after the fault, since the client may be pausing between attempts. */
+const QUEUED_MS_MAX = 3000;
+const LOADING_AFTER_MS = 500;
+/** A failover takes long, and the service is restarted after it anyway. */
+const FAILOVERS: ReadonlySet<string> = new Set(['primaryLost', 'demoted', 'silent', 'resharded']);
+const LOST_WRITES = 'the write that primaryLost takes away, which only WAIT can protect';
+
+export class ServiceRound {
+  readonly failures: ServiceFailure[] = [];
+  readonly remarks: Remark[] = [];
+  readonly answers: ServiceAnswer[] = [];
+  /** Why the round shows nothing, or null. */
+  whyVoid: string | null = null;
+  /** Null if the service has ended before the fault. `activity` has the commands up to the recovery check. */
+  seen: { readonly round: Round; readonly activity: Activity; readonly fromMs: number } | null = null;
+  /** The commands of the recovery check. */
+  later: Activity | null = null;
+  readonly #testbed: Testbed;
+  readonly #usual: UsualService;
+  readonly #trial: Trial;
+  #workedAgain: Pick<OutageRow, 'hasRecovered' | 'workedAgainMs'> = {};
+  /** How the service has ended when it was started without Redis, or null. */
+  #refusal: string | null = null;
+  #calls: LaterCalls | null = null;
+
+  constructor(testbed: Testbed, usual: UsualService, trial: Trial) {
+    this.#testbed = testbed;
+    this.#usual = usual;
+    this.#trial = trial;
+  }
+
+  /** The answer that shows most: the slowest of those that have failed, or else the slowest. */
+  get answer(): ServiceAnswer | undefined {
+    const isOk = ({ got }: ServiceAnswer): number => Number(got === 'result');
+    return this.answers.toSorted((left, right) => isOk(left) - isOk(right) || right.tookMs - left.tookMs)[0];
+  }
+
+  /** What the caller has got, for the table of outages. */
+  get cells(): Omit<OutageRow, 'fault' | 'name'> {
+    const [{ answer }, { service }] = [this, this.#testbed];
+    if (this.failures.some(({ verdict }) => verdict === 'exit'))
+      return { got: 'crash', error: service?.ending ?? '', hasRecovered: false };
+    if (answer === undefined)
+      return { got: 'nothing', error: this.#refusal ?? 'it waits for Redis', ...this.#workedAgain };
+    const { got, status, tookMs } = answer;
+    return { got, ...(got === 'error' && { error: status }), waitedMs: Math.round(tookMs), ...this.#workedAgain };
+  }
+
+  /** Afterwards, the testbed's `data` is null if the service needs a restart. */
+  async play(): Promise<void> {
+    const [testbed, { fault }] = [this.#testbed, this.#trial];
+    const [primaries, hasExited] = [primariesOf(testbed.world).join(), (): boolean => testbed.service?.ending !== null];
+    try {
+      if (!hasExited()) await testbed.during(FAILOVERS.has(fault) ? 0 : FELT_MS, (clock) => this.#play(clock));
+    } finally {
+      for (const watcher of [this.seen?.round, this.seen?.activity, this.later, this.#calls?.wire]) watcher?.stop();
+    }
+    testbed.checkCommands();
+    if (hasExited()) {
+      await testbed.service?.ended;
+      // Whatever else has gone wrong may only follow from it.
+      this.failures.splice(0, Infinity, {
+        verdict: 'exit',
+        message: `The service ended with ${testbed.service?.ending}`,
+      });
+      this.whyVoid = null;
+    }
+    const isBroken = this.#workedAgain.hasRecovered !== true || this.answers.some(({ got }) => got === 'nothing');
+    const hasChanged =
+      fault === 'emptied' || fault === 'downAtStart' || primariesOf(testbed.world).join() !== primaries;
+    if (isBroken || hasChanged || hasExited() || testbed.live.run.checkLimits() !== null) testbed.data = null;
+  }
+
+  async #play(clock: RealClock): Promise<true> {
+    const [testbed, trial, { request }] = [this.#testbed, this.#trial, this.#usual];
+    await prepareRound(testbed, clock);
+    await clock.sleep(0);
+    const round = new Round(testbed.live.run, trial);
+    const activity = new Activity(testbed.world);
+    this.seen = { round, activity, fromMs: clock.nowMs() };
+    if (trial.fault === 'downAtStart') await testbed.stopService();
+    await round.begin(clock);
+    if (round.whyVoid === null) await (trial.fault === 'downAtStart' ? this.#startAway(clock) : this.#request(clock));
+    const isDone = (): boolean => !round.isUnhit && (request.isDone(activity) || this.answer?.got !== 'result');
+    await clock.until(isDone, round.isUnhit ? request.followingMs + QUEUED_MS_MAX : request.followingMs);
+    await clock.sleep(UNAWAITED_MS / 2);
+    await round.finish(clock);
+    const overMs = clock.nowMs() - ((round.finishedMs ?? 0) - (round.outageSteps?.endedMs ?? round.finishedMs ?? 0));
+    this.whyVoid = round.isUnhit ? 'the service did not send that command again' : round.whyVoid;
+    if (trial.fault === 'downAtStart') await this.#supervise(clock);
+    if (this.whyVoid !== null) return true;
+    this.remarks.push(...missedShard(round));
+    await this.#judgeWrites(clock, round, activity);
+    activity.stop();
+    await this.#checkRecovery(clock, round, overMs);
+    return true;
+  }
+
+  /** When a second request follows the first: to meet a client that has noticed the outage, or a server that loads. */
+  get #secondAtMs(): number | null {
+    const trial = this.#trial;
+    if (!isOutage(trial) || trial.isBefore) return null;
+    if (trial.fault === 'restarted') return (trial.forMs ?? 0) + LOADING_AFTER_MS;
+    return trial.fault === 'down' ? DOWN_MS_MIN : trial.fault === 'frozen' ? 0 : null;
+  }
+
+  async #request(clock: RealClock): Promise<void> {
+    const [testbed, trial, { tookMs }] = [this.#testbed, this.#trial, this.#usual.request];
+    const [{ request, withinMs, isOptional }, fromMs, secondAtMs] = [testbed.options, clock.nowMs(), this.#secondAtMs];
+    // The user's limit is for a Redis that is away. Under other faults, a caller may wait until they are over.
+    const patientMs = Math.max(withinMs ?? 0, WITHIN_MS);
+    const limitMs = isAway(trial) ? waitLimitMs(withinMs, tookMs) : patientMs + 2 * (tookMs + (trial.forMs ?? 0));
+    const ask = async (): Promise<ServiceAnswer> => {
+      const answer = await testbed.call(request, clock, limitMs);
+      this.answers.push(answer);
+      return answer;
+    };
+    const first = await ask();
+    if (secondAtMs !== null && first.got !== 'nothing' && (isAway(trial) || first.tookMs < secondAtMs)) {
+      await clock.sleep(Math.max(0, fromMs + secondAtMs - clock.nowMs()));
+      await ask();
+    }
+    const failed = this.answers.find(({ got }) => got === 'error');
+    if (this.answers.some(({ got }) => got === 'nothing'))
+      this.#fail(
+        'slow',
+        isAway(trial) ? slownessText(withinMs, null) : `A call waited more than ${lengthText(patientMs)}`,
+      );
+    if (failed !== undefined && isOptional) this.#fail('error', optionalText(new Error(failed.status), testbed));
+  }
+
+  /** Starts the service while the servers are down. It may wait for them, or end and leave that to its supervisor. */
+  async #startAway(clock: RealClock): Promise<void> {
+    const [testbed, { listens, tookMs }] = [this.#testbed, this.#usual.start];
+    const [service, endMs] = [await testbed.startService(), clock.nowMs() + tookMs + DOWN_MS_MIN];
+    const isUp = listens && (await awaitPort(testbed, clock, endMs - clock.nowMs()));
+    if (isUp) this.#refusal = 'not called; it starts';
+    await clock.until(() => service.ending !== null, isUp ? DOWN_MS_MIN : endMs - clock.nowMs());
+  }
+
+  /** Starts a service again that has ended without Redis, as a supervisor would. */
+  async #supervise(clock: RealClock): Promise<void> {
+    const [testbed, { listens, tookMs }] = [this.#testbed, this.#usual.start];
+    const awaitStart = (): Promise<unknown> =>
+      listens ? awaitPort(testbed, clock, 2 * tookMs + testbed.options.recoverMs) : clock.sleep(tookMs);
+    if (testbed.service?.ending === null) await awaitStart();
+    if (testbed.service?.ending !== null) {
+      this.#refusal = `it does not start (${testbed.service?.ending})`;
+      await testbed.startService();
+      await awaitStart();
+    }
+    testbed.isWatched = true;
+    // The set-up may have left something in the memory of the earlier process. If it fails, so will the requests.
+    if (!testbed.options.setsUpEachRound) await setUpOnce(testbed, clock);
+  }
+
+  async #judgeWrites(clock: RealClock, round: Round, activity: Activity): Promise<void> {
+    const [{ options, live }, { request }, { fault }] = [this.#testbed, this.#usual, this.#trial];
+    if (options.isOptional || fault === 'emptied' || this.answers.length === 0) return;
+    if (live.run.checkLimits() !== null)
+      return void this.remarks.push(notJudged('the writes of a round with too many commands to record'));
+    const lost = fault === 'primaryLost' ? (round.passages.find((one) => round.isHit(one))?.command ?? null) : null;
+    const hasSucceeded = this.answers.some(({ got }) => got === 'result');
+    const compare = (): WriteFindings => request.compare(activity, this.answers.length, lost);
+    if (hasSucceeded)
+      await clock.until(() => compare().unwritten.length + compare().unfollowed.length === 0, QUEUED_MS_MAX);
+    const { twice, unwritten, unfollowed } = compare();
+    if (twice.length > 0) this.#fail('twice', `${someText(twice)} ran twice for one request`);
+    if (lost !== null) this.remarks.push(notJudged(LOST_WRITES));
+    if (!hasSucceeded) return;
+    if (unwritten.length > 0) this.#fail('unwritten', `The request succeeded without ${someText(unwritten)}`);
+    else if (unfollowed.length > 0 && lost === null)
+      this.remarks.push(
+        notJudged(
+          `${someText(unfollowed)}, which did not follow a successful request within ${lengthText(QUEUED_MS_MAX)} after some faults (let --call wait for it)`,
+        ),
+      );
+  }
+
+  async #checkRecovery(clock: RealClock, round: Round, overMs: number): Promise<void> {
+    const [testbed, trial, { request, recovery: usual }] = [this.#testbed, this.#trial, this.#usual];
+    if (!isUsable(usual)) return;
+    const calls = (this.#calls = new LaterCalls(new OutageSteps(testbed.live.run, clock, round.outageSteps)));
+    this.later = new Activity(testbed.world);
+    const follow = (activity: Activity): Promise<boolean> =>
+      clock.until(() => request.isDone(activity), request.followingMs);
+    const check = recoveryCheckOf(testbed, clock, calls, request.tookMs, follow);
+    const recovery = await check.check(
+      usual,
+      { listeners: round.listeners, hasBegun: () => true },
+      trial.fault === 'emptied',
+    );
+    const wording = { redact: testbed.redact, ofMachine: () => '' };
+    const period = `The fault was over for ${lengthText(testbed.options.recoverMs)}`;
+    const breakages = breakagesOf(recovery, wording);
+    for (const { text } of breakages) this.#fail('unrecovered', `${period}, and ${text}`);
+    this.remarks.push(...excusesOf(recovery, wording));
+    const { workedAtMs, isPrompt, first } = recovery;
+    const isFirst = isPrompt && !(isOutage(trial) && trial.isBefore && this.answer?.got !== 'result');
+    if (breakages.length > 0) this.#workedAgain = { hasRecovered: false };
+    else if (workedAtMs !== null)
+      this.#workedAgain = { hasRecovered: true, ...(!isFirst && { workedAgainMs: Math.round(workedAtMs - overMs) }) };
+    else if (trial.fault === 'emptied') this.remarks.push(unjudgedEmptied(first.get(0)?.problem ?? null, wording));
+  }
+
+  #fail(verdict: ServiceVerdict, message: string): void {
+    this.failures.push({ verdict, message: this.#testbed.redact(message) });
+  }
+}
