@@ -8,6 +8,7 @@ import { ACCEPT, AS, CHART, FAILOVER_DELAY, FILE, PROFILE, PROGRESS, REQUIRE, co
 import type { InjectFlags } from './up/injectCommand.ts';
 import type { UpFlags } from './up/upFlags.ts';
 import type { SweepFlags } from './sweep/sweepFlags.ts';
+import { PORT_MARK } from '../node/service/serviceOptions.ts';
 
 /** Splits the arguments at `--`. That needs the full `argv`, because commander drops it. */
 const targetAndCommand = (
@@ -56,7 +57,7 @@ export const addSweep = (program: Command, finish: (status: number) => void, arg
     )
     .argument(
       '[command...]',
-      translate`The service. It gets the REDIS_* variables and PORT, which also replaces {port}`,
+      translate`The service. It gets the REDIS_* variables and PORT, which also replaces ${PORT_MARK}`,
     )
     .option('--url <url>', translate`Make this GET request on this machine; a status below 400 is a success`)
     .option('--call <line>', translate`Run this shell line as the request; exit status 0 is a success`)
@@ -67,7 +68,10 @@ export const addSweep = (program: Command, finish: (status: number) => void, arg
     .option('--recover <time>', translate`Fail if the service does not work this long after a fault (default: 10s)`)
     .option('--accept <file>', translate`Accept the failures that this YAML file lists; a stale entry fails`)
     .option('--only <fault>', translate`Try only the faults of this name or kind (repeatable)`, collect)
-    .option('--jobs <count>', translate`Run this many services side by side (default: up to 8 with {port}, or else 1)`)
+    .option(
+      '--jobs <count>',
+      translate`Run this many services side by side (default: up to 8 with ${PORT_MARK}, or else 1)`,
+    )
     .option('--json', translate`Print one JSON document to standard output`)
     .option('--junit <file>', translate`Write a JUnit XML report, with a test case for each fault`)
     .option('--out <directory>', translate`Save the recordings of failures here (default: faultline-failures)`)

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { expect, inject, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, guides, missingPiece } from '../support/manualPages.ts';
 import { ROOT } from '../support/sources.ts';
@@ -33,8 +33,10 @@ const follow = async (page: string, source: string, project: string): Promise<vo
     await Promise.all(running.map((child) => once(child, 'close')));
     rmSync(folder, { recursive: true });
   });
+  const inherited = outsideNpm();
   const env = {
-    ...outsideNpm(),
+    ...inherited,
+    PATH: [join(folder, '.python'), inherited.PATH].join(delimiter),
     FAULTLINE_SOURCE: source,
     FAULTLINE_URL: '',
     NO_COLOR: '1',
@@ -42,6 +44,13 @@ const follow = async (page: string, source: string, project: string): Promise<vo
     npm_config_audit: 'false',
   };
   mkdirSync(env.TMPDIR);
+  // This Python has redis-py. Its own folder also has the plugin's `faultline`, which must not be found.
+  mkdirSync(join(folder, '.python'));
+  writeFileSync(
+    join(folder, '.python', 'python'),
+    `#!/bin/sh\nexec '${join(ROOT, 'build/pytest/bin/python')}' "$@"\n`,
+    { mode: 0o755 },
+  );
   const blocks = blocksOf(page).filter(({ mark }) => !mark.startsWith('not run'));
   if (!blocks.some(({ text }) => text.includes('npm install'))) {
     // Guides without an install step assume the installed package and the tutorial's first deployment.

@@ -62,6 +62,18 @@ describe('the faults on a connection', () => {
       expect(await get(sim, 'n')).toBe(null);
     }));
 
+  test('with hasWritten, a lost reply passes the empty polls, and a lost request is refused', () =>
+    run(async (sim) => {
+      const redis = io(sim, { maxRetriesPerRequest: 0 });
+      const arm = (fault: CommandFault) =>
+        sim.inject({ do: 'atCommand', with: { command: 'RPOP jobs', fault, hasWritten: true } });
+      await expect(async () => arm('requestLost')).rejects.toThrow('does not take hasWritten');
+      await arm('replyLost');
+      expect(await redis.rpop('jobs')).toBeNull();
+      await redis.lpush('jobs', 'first');
+      await expect(redis.rpop('jobs')).rejects.toThrow('max retries');
+    }));
+
   test('a blocking command that has data is answered before a later request is lost', () =>
     run(async (sim) => {
       const { socket, seen } = await raw(sim);

@@ -40,6 +40,8 @@ export interface SweepFailure {
   readonly log: readonly string[];
   /** The path of the saved run, or `null` if none was saved. */
   readonly recording: string | null;
+  /** Why the run is not to be saved, such as a secret in its commands. */
+  readonly whyUnsaved?: string;
   /** The entry of `--accept` that accepts it. */
   readonly accept: SweepEntry;
 }

@@ -4,7 +4,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { Problems } from '../../../sim/base/schema/problems.ts';
 import { readAs } from '../../../sim/base/schema/readField.ts';
-import { readStrictYaml } from '../../../sim/inputs/importers/yamlTree.ts';
+import { readStrictYaml, readYamlDocuments } from '../../../sim/inputs/importers/yamlTree.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { ACCEPTED_FAILURE, type AcceptedFailure } from '../../node/sweep/sweepPlan.ts';
 import { plainYaml } from '../ci/configFile.ts';
@@ -12,8 +12,9 @@ import type { SweepEntry } from '../documents/sweepDocument.ts';
 
 /** Throws a `ScenarioError` with the line of each invalid entry. A file without entries accepts nothing. */
 export const readAccepted = (file: string): readonly AcceptedFailure[] => {
-  const tree = readStrictYaml(readTextFile(file), file);
-  if (tree.kind === 'scalar' && tree.value === null) return [];
+  const text = readTextFile(file);
+  if (readYamlDocuments(text, file).length === 0) return [];
+  const tree = readStrictYaml(text, file);
   if (tree.kind !== 'list')
     throw new ScenarioError(said`${file}: expected a list of entries, each with a reason and a fault or an error`);
   const [problems, entries] = [new Problems(), [] as AcceptedFailure[]];

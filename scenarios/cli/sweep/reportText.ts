@@ -28,7 +28,7 @@ const namesText = (names: readonly string[]): string =>
     : names.join('; ');
 
 const failureLines = (failure: SweepFailure, request: string): readonly string[] => {
-  const { faults, story, answer, recording, verdict } = failure;
+  const { faults, story, answer, recording, whyUnsaved, verdict } = failure;
   const [[first = '', ...others], hint] = [faults, HINTS[verdict]];
   return [
     ...rows('Fault', [first, ...story]),
@@ -39,7 +39,11 @@ const failureLines = (failure: SweepFailure, request: string): readonly string[]
     ...rows('Log', failure.log),
     ...rows('Also with', others.length === 0 ? [] : [namesText(others)]),
     ...rows('Repeat', [`add --only ${quoteArgument(first)}`]),
-    ...rows('Recording', recording === null ? [] : [`${FAULTLINE} view ${quoteArgument(recording)}`]),
+    ...rows('Recording', [
+      recording === null
+        ? `not saved${whyUnsaved === undefined ? '' : `, since ${whyUnsaved}`}`
+        : `${FAULTLINE} view ${quoteArgument(recording)}`,
+    ]),
     ...rows('To accept', failure.isSteady ? [entryLine(failure.accept)] : []),
     ...(hint === undefined ? [] : [hint]),
   ];

@@ -5,7 +5,6 @@ import { groupBy } from '../../../sim/base/groupBy.ts';
 import { runScenario } from '../../../sim/index.ts';
 import type { OutageRow } from '../../../sim/model/results/testActions.ts';
 import { saveRun, savedRunText } from '../../index.ts';
-import { withoutCredentials } from '../../node/io/credentials.ts';
 import { makeDirectory, shownPath } from '../../node/io/files.ts';
 import { type Outputs, writeTextFile } from '../../node/io/outputs.ts';
 import { libraryAdvice } from '../../node/service/libraryAdvice.ts';
@@ -16,6 +15,7 @@ import { type Remark, notTried, textsOf } from '../../node/sweep/remarks.ts';
 import { isOutage } from '../../node/sweep/round.ts';
 import { faultSentence, outageSentence, someText } from '../../node/sweep/sweepText.ts';
 import type { SweepEntry, SweepFailure, SweepReport, SweptFault } from '../documents/sweepDocument.ts';
+import { requestText } from '../../node/service/serviceSecrets.ts';
 
 /** A failure, and the fault under which it happened. */
 type Occurrence = JudgedFailure & { readonly of: TrialResult };
@@ -31,9 +31,6 @@ export interface ReportSetup {
 const RESULTS = ['failed', 'unsteady', 'accepted'] as const;
 const VERDICTS = ['exit', 'unrecovered', 'slow', 'twice', 'unwritten', 'error'] as const;
 const SLUG_LENGTH_MAX = 60;
-
-export const requestText = ({ request }: ServiceOptions, redact: (text: string) => string): string =>
-  redact('url' in request ? `GET ${withoutCredentials(request.url)}` : request.call);
 
 const faultOf = ({ name, trial, failures, whyUntried }: TrialResult): SweptFault => ({
   name,
@@ -68,7 +65,7 @@ const saveRecording = (
   { options, directory, outputs }: ReportSetup,
   { name, outages }: { readonly name: string; readonly outages: readonly OutageRow[] },
 ): string | null => {
-  if (recording === null) return null;
+  if (typeof recording === 'string') return null;
   const { scenario, seed, test } = recording;
   const identity = JSON.stringify([options.scenario.name, options.command, name, of.name, test.failure?.text]);
   const slug = of.name
@@ -95,7 +92,7 @@ const untriedRemarks = (trials: readonly TrialResult[]): readonly Remark[] =>
 
 export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepReport => {
   const [{ trials, usual, redact, libraries, reasons }, { options }] = [result, setup];
-  const [request, outages] = [requestText(options, redact), trials.flatMap(({ row }) => row ?? [])];
+  const [request, outages] = [redact(requestText(options)), trials.flatMap(({ row }) => row ?? [])];
   const occurrences = trials
     .flatMap((of) => of.failures.map((failure): Occurrence => ({ ...failure, of })))
     .filter((one) => one.result !== 'accepted');
@@ -115,6 +112,7 @@ export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepR
         recording: recordings.getOrInsertComputed(evidence, () =>
           saveRecording(first, setup, { name: request, outages }),
         ),
+        ...(typeof evidence.recording === 'string' && { whyUnsaved: evidence.recording }),
         accept: entryOf(alike, result),
       };
     });

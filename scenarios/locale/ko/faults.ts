@@ -48,6 +48,8 @@ export const faultsKorean: Readonly<Record<string, string>> = {
     '애플리케이션의 각 연결을 대신하는 새 연결도 첫 명령에서 리셋',
   'leave the connections of applications and proxies open and unacknowledged, as if the machine were gone':
     '서버가 사라진 것처럼 애플리케이션과 프록시의 연결을 열린 채 ACK 없이 둠',
+  'count only the replies to commands that have changed data, such as the poll that got a job':
+    '작업을 받은 폴링처럼 데이터를 바꾼 명령의 응답만 셈',
   'the time at which the wait ends; recordings of `everyFault` use it':
     '기다림이 끝나는 시각. `everyFault`의 기록이 사용함',
   'Makes the DNS server stop responding.': '네임 서버가 아무에게도 응답하지 않습니다.',

@@ -1,4 +1,4 @@
-/** Korean translations for interactive runs and the `up` and `inject` commands. */
+/** Korean translations for interactive runs and the `up`, `sweep` and `inject` commands. */
 export const liveKorean: Readonly<Record<string, string>> = {
   "--require: 'survives' applies only to check, which runs every fault; use rpo, lost or rto":
     "--require: 'survives'는 모든 장애를 실행하는 check에만 적용됩니다. rpo, lost, rto를 사용하세요",
@@ -80,9 +80,9 @@ export const liveKorean: Readonly<Record<string, string>> = {
   'Set a variable for deployment files (repeatable)': '배포 파일에 쓸 변수 설정(반복 가능)',
   'Print JSON lines: the addresses, each event, and the result': '주소, 각 이벤트, 결과를 JSON 줄로 출력',
   'Print no events and no report, only the verdict': '이벤트와 보고서 없이 판정만 출력',
-  "up: unexpected argument '{0}'; put a command after --, and several files after -f":
-    "up: 예상하지 못한 인자 '{0}'입니다. 명령은 -- 뒤에, 여러 파일은 -f 뒤에 쓰세요",
-  'up: expected a command after --': 'up: -- 뒤에 명령이 필요합니다',
+  "{0}: unexpected argument '{1}'; put a command after --, and several files after -f":
+    "{0}: 예상하지 못한 인자 '{1}'입니다. 명령은 -- 뒤에, 여러 파일은 -f 뒤에 쓰세요",
+  '{0}: expected a command after --': '{0}: -- 뒤에 명령이 필요합니다',
   'Inject a fault into a running `faultline up`': '실행 중인 `faultline up`에 장애 주입',
   'Any fault or action of `faultline list --faults`': '`faultline list --faults`에 있는 장애나 조치',
   'The target, as a name or a role such as primary; parameters as NAME=value':
@@ -134,8 +134,8 @@ export const liveKorean: Readonly<Record<string, string>> = {
   'TLS requires both --tls-cert and --tls-key': 'TLS에는 --tls-cert와 --tls-key가 모두 필요합니다',
   "--max-recording: expected a size such as 512MB, got '{0}'":
     "--max-recording: 512MB 같은 크기가 필요합니다. 받은 값: '{0}'",
-  'up: specify one of {0}, a scenario or a deployment file, or else use -f':
-    'up: {0} 중 하나, 시나리오 또는 배포 파일을 지정하거나, 대신 -f를 사용하세요',
+  '{0}: specify one of {1}, a scenario or a deployment file, or else use -f':
+    '{0}: {1} 중 하나, 시나리오 또는 배포 파일을 지정하거나, 대신 -f를 사용하세요',
   deployment: '배포',
   'the body is larger than {0} bytes': '본문이 {0}바이트보다 큽니다',
   'requests from other hosts or origins are not accepted': '다른 호스트나 출처의 요청은 받지 않습니다',
@@ -180,4 +180,82 @@ export const liveKorean: Readonly<Record<string, string>> = {
     'inject: 시각이 없는 {"do": "kill", "target": "primary"} 같은 객체가 필요합니다',
   "Ends all active faults and starts the servers that are down. With a target, it does so only for the target's processes and machines, and leaves partitions and link faults.":
     '진행 중인 모든 장애를 끝내고 중단된 서버를 시작합니다. 대상이 있으면 그 프로세스와 서버에만 적용하며, 네트워크 단절과 링크 장애는 그대로 둡니다.',
+  'Request:': '요청:',
+  'no reply': '응답 없음',
+  'Try each fault on your service': '내 서비스에 각 장애를 시도',
+  'Check that a page works without its cache': '캐시 없이도 페이지가 동작하는지 검사',
+  'Check that an order is written once, on your own deployment': '내 배포에서 주문이 한 번만 기록되는지 검사',
+  'Repeat one fault': '장애 하나를 다시 시도',
+  'Exit status: 0 passed; 1 a failure or a stale entry of --accept; 2 invalid usage, or the service does not work without a fault.':
+    '종료 코드: 0 통과, 1 실패 또는 --accept의 낡은 항목, 2 잘못된 사용법 또는 장애 없이도 서비스가 동작하지 않음.',
+  'Try each fault on a service in any language, without a test': '테스트 없이, 어떤 언어의 서비스에든 각 장애를 시도',
+  'Start a service, make a request under each fault of Redis, and judge it from outside. The service is real, so its other dependencies, such as a database, get every request.':
+    '서비스를 시작하고, Redis의 각 장애 중에 요청을 보내 밖에서 판정합니다. 서비스는 실제로 실행되므로 데이터베이스 같은 다른 의존 대상은 모든 요청을 받습니다.',
+  'The service. It gets the REDIS_* variables and PORT, which also replaces {0}':
+    '서비스. REDIS_* 변수와 PORT를 받으며, {0}도 그 포트로 바뀜',
+  'Make this GET request on this machine; a status below 400 is a success':
+    '이 컴퓨터에 이 GET 요청을 보냄. 상태 코드가 400 미만이면 성공',
+  'Run this shell line as the request; exit status 0 is a success':
+    '이 셸 명령을 요청으로 실행. 종료 코드가 0이면 성공',
+  'Run this shell line after each start of the service, to create its data':
+    '서비스를 시작할 때마다 이 셸 명령을 실행해 데이터를 준비',
+  'Run the set-up before each round, for a request that works only once':
+    '한 번만 성공하는 요청을 위해 라운드마다 준비 명령을 실행',
+  'Treat Redis as a cache: no request may fail, but writes may be lost or repeated':
+    'Redis를 캐시로 취급: 요청은 실패하면 안 되지만 쓰기는 유실되거나 반복되어도 됨',
+  'Fail a request that waits longer while Redis is away (default: 12s)':
+    'Redis가 없는 동안 요청이 이보다 오래 기다리면 실패 (기본값: 12s)',
+  'Fail if the service does not work this long after a fault (default: 10s)':
+    '장애가 끝나고 이 시간이 지나도 서비스가 동작하지 않으면 실패 (기본값: 10s)',
+  'Accept the failures that this YAML file lists; a stale entry fails':
+    '이 YAML 파일에 적힌 실패를 수용. 낡은 항목이 있으면 실패',
+  'Try only the faults of this name or kind (repeatable)': '이 이름이나 종류의 장애만 시도 (반복 가능)',
+  'Run this many services side by side (default: up to 8 with {0}, or else 1)':
+    '이 수만큼의 서비스를 나란히 실행 (기본값: {0:이} 있으면 최대 8, 없으면 1)',
+  'Write a JUnit XML report, with a test case for each fault':
+    '장애마다 테스트 케이스가 하나씩 있는 JUnit XML 보고서를 작성',
+  'Save the recordings of failures here (default: faultline-failures)':
+    '실패의 기록을 여기에 저장 (기본값: faultline-failures)',
+  '{0}: expected a list of entries, each with a reason and a fault or an error':
+    '{0}: 항목의 목록이어야 하며, 각 항목에는 reason과 함께 fault 또는 error가 필요합니다',
+  'Starting the service. Only Redis is simulated: its other dependencies, such as a database, get every request.':
+    '서비스를 시작합니다. Redis만 시뮬레이션하므로 데이터베이스 같은 다른 의존 대상은 모든 요청을 받습니다.',
+  'no fault could be tried: {0}': '시도할 수 있는 장애가 없었습니다: {0}',
+  '--url: expected an address such as http://127.0.0.1:{0}/products; for any other request, use --call':
+    '--url: http://127.0.0.1:{0}/products 같은 주소가 필요합니다. 그 밖의 요청에는 --call을 사용하세요',
+  '--url: {0} is not this machine; the request must go to the service that the sweep starts, at 127.0.0.1 or localhost':
+    '--url: {0:은} 이 컴퓨터가 아닙니다. 요청은 스윕이 127.0.0.1 또는 localhost에서 시작하는 서비스로 가야 합니다',
+  'sweep: give the request with either --url or --call': 'sweep: --url과 --call 중 하나로 요청을 지정하세요',
+  'sweep: put the command that starts the service after --': 'sweep: 서비스를 시작하는 명령을 -- 뒤에 쓰세요',
+  '--set-up-each-round: needs --set-up': '--set-up-each-round: --set-up이 필요합니다',
+  '--jobs: several services need their own ports, so put {0} in --url':
+    '--jobs: 여러 서비스에는 각자의 포트가 필요하므로 --url에 {0:을} 넣으세요',
+  '{0} begins before the command is executed, so it does not take hasWritten':
+    '{0:은} 명령이 실행되기 전에 시작하므로 hasWritten을 쓸 수 없습니다',
+  '{0}: the data cannot be copied or restored between rounds ({1}); the sweep needs EVAL, KEYS, DUMP and RESTORE':
+    '{0}: 라운드 사이에 데이터를 복사하거나 복원할 수 없습니다({1}). 스윕에는 EVAL, KEYS, DUMP, RESTORE가 필요합니다',
+  'the request worked, and then failed with {0} without a fault; if it works only once, reset its state with --set-up and --set-up-each-round':
+    '요청이 성공한 뒤 장애 없이 실패했습니다({0}). 한 번만 성공하는 요청이라면 --set-up과 --set-up-each-round로 상태를 되돌리세요',
+  'the service ended with {0} before the first fault': '서비스가 첫 장애 전에 종료했습니다({0})',
+  'the service ended with {0} before the first fault; it must stay in the foreground':
+    '서비스가 첫 장애 전에 종료했습니다({0}). 포그라운드에서 계속 실행되어야 합니다',
+  "the requests have no Redis command in common, so there is nothing to inject faults into; turn the service's own cache off, or reset its state with --set-up and --set-up-each-round":
+    '요청들이 공통으로 보내는 Redis 명령이 없어 장애를 걸 곳이 없습니다. 서비스 자체의 캐시를 끄거나, --set-up과 --set-up-each-round로 상태를 되돌리세요',
+  'the service did not listen on port {0} within {1} s; it gets that port as PORT, and in place of {2} in its command':
+    '서비스가 {1}초 안에 {0}번 포트를 열지 않았습니다. 포트는 PORT 변수와 명령의 {2} 자리로 전달됩니다',
+  '--set-up failed with {0}; it must succeed after each start of the service':
+    '--set-up이 실패했습니다({0}). 서비스를 시작할 때마다 성공해야 합니다',
+  'the request failed with {0}, even without a fault': '장애가 없는데도 요청이 실패했습니다({0})',
+  'the request sent no command to the simulated deployment, so the service may be using a real Redis; make it read the address from REDIS_URL or the other REDIS_* variables, and choose a request that uses Redis':
+    '요청이 시뮬레이션 배포에 명령을 보내지 않았으므로 서비스가 실제 Redis를 쓰고 있을 수 있습니다. REDIS_URL 등 REDIS_* 변수에서 주소를 읽게 하고, Redis를 쓰는 요청을 고르세요',
+  "--only: this sweep has no fault '{0}'": "--only: 이 스윕에는 '{0}' 장애가 없습니다",
+  'The faults of this sweep:': '이 스윕의 장애:',
+  'a second process of the service does not work beside the first, so try --jobs 1: {0}':
+    '서비스의 두 번째 프로세스가 첫 번째와 함께 동작하지 않으므로 --jobs 1을 시도하세요: {0}',
+  'The last output of the service:': '서비스의 마지막 출력:',
+  'The answer:': '응답:',
+  'For the earliest version that has it, use --as {0}.': '그 명령이 있는 가장 이른 버전은 --as {0:으로} 선택하세요.',
+  '{0}, which the service has sent. {1}': '서비스가 서버에 없는 명령을 보냈습니다: {0}. {1}',
+  'port {0} is already in use; stop that program, or put {1} in --url':
+    '{0}번 포트가 이미 사용 중입니다. 그 프로그램을 끝내거나 --url에 {1:을} 넣으세요',
 };

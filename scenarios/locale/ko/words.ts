@@ -85,6 +85,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   // Units in progress output.
   runs: '실행',
   seeds: '시드',
+  faults: '장애',
   claims: '주장',
   seconds: '초',
 

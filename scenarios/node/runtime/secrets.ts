@@ -2,7 +2,7 @@
  * Finds the secrets in an application's environment variables, and replaces them with placeholders in saved files. The
  * application itself gets the real values.
  */
-import type { ResolvedScenario } from '../../../sim/model/scenario.ts';
+import type { ExpandedScenario, ResolvedScenario } from '../../../sim/model/scenario.ts';
 import { secretsInVariable } from '../../../sim/inputs/importers/secrets/findSecrets.ts';
 import { isSecretName } from '../../../sim/model/secrets/secretNames.ts';
 import { isPathValue, unrecognisedIn } from '../../../sim/model/secrets/secretValues.ts';
@@ -74,6 +74,13 @@ export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): r
     ...secretsIn(name, value),
     ...(service?.fromSecrets?.includes(name) === true ? [value] : []),
   ]);
+
+/** Whether the steps of a recording, or what its clients have sent, have one of the redactor's secrets. */
+export const revealsSecret = ({ plan, workload: { outside = [] } }: ExpandedScenario, redactor: Redactor): boolean => {
+  const within = (value: unknown): readonly string[] =>
+    typeof value === 'string' ? [value] : typeof value === 'object' ? Object.values(value ?? {}).flatMap(within) : [];
+  return within([plan, outside]).some((text) => redactor.isRevealedBy(text));
+};
 
 /**
  * The text that replaces a password if the scenarios being saved use different placeholders for it. A saved scenario

@@ -4,18 +4,26 @@ import type { AppTraffic, SentCommand } from '../../../sim/applications/appTraff
 import type { Passage } from '../../../sim/applications/traps/passage.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { SERVICE_MACHINE } from './serviceOptions.ts';
+import { remainingErrors, resultsOf } from '../sweep/wire.ts';
+import { errorKindOf } from '../sweep/recoveryJudge.ts';
 
 /** A command or a Pub/Sub message of the service. */
 export interface Exchange {
   /** Its reply, or its request if it has none yet. */
   passage: Passage;
+  /** When it was first seen, and when `passage` was. */
   readonly atMicros: number;
+  lastMicros: number;
   /** What the server has replicated for it, so nothing if it has changed no data. */
   readonly effects: (readonly Bytes[])[];
 }
 
 export const serviceTraffic = ({ applications }: World): AppTraffic =>
   (applications.runs.find(({ name }) => name === SERVICE_MACHINE) as { readonly traffic: AppTraffic }).traffic;
+
+/** Names the error replies after which no such command has succeeded. */
+export const errorKindsIn = (exchanges: readonly Exchange[]): ReadonlySet<string> =>
+  new Set(remainingErrors(exchanges.flatMap(({ passage }) => resultsOf(passage, 0))).map(errorKindOf));
 
 export class Activity {
   readonly world: World;
@@ -39,12 +47,13 @@ export class Activity {
   }
 
   #exchangeOf(passage: Passage): Exchange {
-    const fresh = (): Exchange => ({ passage, atMicros: this.world.kernel.now, effects: [] });
+    const fresh = (): Exchange => ({ passage, atMicros: this.world.kernel.now, lastMicros: 0, effects: [] });
     return this.#exchanges.getOrInsertComputed(passage.command ?? passage, fresh);
   }
 
   readonly #observe = (passage: Passage): void => {
-    if (passage.machine === SERVICE_MACHINE) this.#exchangeOf(passage).passage = passage;
+    if (passage.machine === SERVICE_MACHINE)
+      Object.assign(this.#exchangeOf(passage), { passage, lastMicros: this.world.kernel.now });
   };
 
   readonly #noteEffect = (sent: SentCommand, effect: readonly Bytes[]): void => {

@@ -13,8 +13,7 @@ import type { Remark } from '../sweep/remarks.ts';
 import { Round, isOutage } from '../sweep/round.ts';
 import { type PlannedFault, type SweepFault, type Trial, planSweep } from '../sweep/sweepPlan.ts';
 import { lengthText, unjudgedRefusals, untriedKinds, untriedRepeats } from '../sweep/sweepText.ts';
-import { remainingErrors, resultsOf } from '../sweep/wire.ts';
-import { Activity, type Exchange } from './activity.ts';
+import { Activity, type Exchange, errorKindsIn } from './activity.ts';
 import type { RealClock } from './realClock.ts';
 import { recoveryCheckOf } from './serviceRecovery.ts';
 import { FOLLOWING_MS, UNSENT, type UsualStart, prepareRound, startTestbed } from './serviceStart.ts';
@@ -38,7 +37,7 @@ export interface UsualService {
   readonly remarks: readonly Remark[];
 }
 
-export const SERVICE_FAULTS: readonly SweepFault[] = [...LIVE_FAULTS, ...OUTAGE_NAMES];
+const SERVICE_FAULTS: readonly SweepFault[] = [...LIVE_FAULTS, ...OUTAGE_NAMES];
 const PLAIN_ROUNDS = 3;
 const ANSWER_MS_MAX = 120_000;
 
@@ -54,9 +53,6 @@ const plainRound = async (testbed: Testbed, clock: RealClock, followingMs: numbe
   activity.stop();
   return { round, answer, answeredMicros, exchanges: activity.exchanges };
 };
-
-const isRefused = ({ exchanges }: PlainRound): boolean =>
-  remainingErrors(exchanges.flatMap(({ passage }) => resultsOf(passage, 0))).some(({ code }) => code === 'NOGROUP');
 
 /** Resolves to the rounds, up to the first that fails. Only a service that is ever busy after its answer is awaited. */
 const plainRounds = async (testbed: Testbed, clock: RealClock): Promise<readonly LearnedRound[]> => {
@@ -137,7 +133,8 @@ export const learnService = async (testbed: Testbed, keepsFirstRequest = false):
     const rounds = await plainRounds(testbed, clock);
     const last = rounds.at(-1) as LearnedRound;
     testbed.checkCommands();
-    if (!keepsFirstRequest && (last.answer.got !== 'result' || isRefused(last))) return 'unrestorable';
+    if (!keepsFirstRequest && (last.answer.got !== 'result' || !errorKindsIn(last.exchanges).isSubsetOf(start.errors)))
+      return 'unrestorable';
     if (last.answer.got !== 'result')
       throw testbed.problem(
         said`the request worked, and then failed with ${last.answer.status} without a fault; if it works only once, reset its state with --set-up and --set-up-each-round`,
@@ -152,9 +149,9 @@ export const learnService = async (testbed: Testbed, keepsFirstRequest = false):
   const request = new UsualRequest(testbed.world, rounds, idle, FOLLOWING_MS);
   if (request.own.length === 0)
     throw testbed.problem(
-      rounds.some(({ exchanges }) => exchanges.length > 0)
+      idle.length > 0
         ? UNSENT()
-        : said`only the first request sent commands to Redis, so there is nothing to inject faults into; turn the service's own cache off, or reset its state with --set-up and --set-up-each-round`,
+        : said`the requests have no Redis command in common, so there is nothing to inject faults into; turn the service's own cache off, or reset its state with --set-up and --set-up-each-round`,
     );
   const { trials, remarks } = planTrials(last.round, request);
   const unjudged = baselineRemarks(recovery, { redact: testbed.redact, ofMachine: () => '' });

@@ -1,5 +1,5 @@
 /** Takes from a failed round what its report needs, before the testbed is used again. Nothing in it has a secret. */
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { passageLabel } from '../../../sim/applications/traps/passage.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
 import type { SavedTest } from '../../../sim/model/results/testActions.ts';
@@ -11,6 +11,14 @@ import type { UsualService } from './learnService.ts';
 import { SERVICE_MACHINE } from './serviceOptions.ts';
 import type { ServiceRound } from './serviceRound.ts';
 import type { Testbed } from './testbed.ts';
+import type { OutputLine } from './userProcess.ts';
+import { revealsSecret } from '../runtime/secrets.ts';
+
+interface Recording {
+  readonly scenario: ExpandedScenario;
+  readonly seed: number;
+  readonly test: SavedTest;
+}
 
 export interface RoundEvidence {
   /** What the client did after the fault, or ''. */
@@ -23,19 +31,24 @@ export interface RoundEvidence {
   readonly laterCommands: readonly string[];
   /** The service's last lines since the round began. */
   readonly log: readonly string[];
-  /** Null if the run has too many commands to be saved. */
-  readonly recording: { readonly scenario: ExpandedScenario; readonly seed: number; readonly test: SavedTest } | null;
+  /** The run, or the reason why it must not be saved. */
+  readonly recording: Recording | string;
 }
 
+/** The time of a reply is shown from this length. */
+const LATE_MS = 150;
 const COMMANDS_SHOWN = 12;
+const ANSWER_LINES_SHOWN = 3;
 
-const commandLine = ({ passage, effects }: Exchange, round: Round): string => {
+const commandLine = ({ passage, effects, atMicros, lastMicros }: Exchange, round: Round): string => {
   const { command, side, reply } = passage;
   const isHit = round.passages.some((one) => round.isHit(one) && (one.command ?? one) === (command ?? passage));
   const isLost = side === 'request' || (isHit && round.aimed?.fault === 'replyLost');
   const unanswered = effects.length > 0 || side === 'reply' ? 'executed, but no reply' : 'no reply';
   const ending = command === null ? 'a message' : isLost ? unanswered : (replyText(reply) ?? 'a reply');
-  return `${passageLabel(passage)}: ${ending}${isHit ? ' (the fault)' : ''}`;
+  const tookMs = (lastMicros - atMicros) / MICROS_PER_MS;
+  const after = tookMs < LATE_MS ? '' : ` after ${durationText(tookMs)}`;
+  return `${passageLabel(passage)}: ${ending}${after}${isHit ? ' (the fault)' : ''}`;
 };
 
 /** Counts equal lines in a row, and keeps the first. */
@@ -50,43 +63,52 @@ const condensed = (lines: readonly string[]): readonly string[] => {
   return runs.length > COMMANDS_SHOWN ? [...shown, `and ${runs.length - COMMANDS_SHOWN} more`] : shown;
 };
 
+/** The sweep's own commands to the servers are no part of what has happened to the service. */
+const recordingOf = (
+  testbed: Testbed,
+  { seen, failures }: ServiceRound,
+  output: readonly OutputLine[],
+): Recording | string => {
+  const [{ run }, { redactor }] = [testbed.live, testbed];
+  const [scenario, now, kept] = [run.recording(), run.nowMicros, seen?.round.stepIndexes ?? []];
+  if (scenario === null) return 'it has too many commands';
+  if (revealsSecret(scenario, redactor))
+    return 'its commands contain what may be a secret of a variable or of the command line';
+  const chores = new Set(seen?.round.outageSteps?.chores);
+  const test: SavedTest = {
+    ...{ steps: [], omitted: 0, kept },
+    failure: { machine: SERVICE_MACHINE, from: now, to: now, text: failures.map(({ message }) => message).join('. ') },
+    chores: run.world.plan
+      .reports()
+      .flatMap(({ entry }, index) =>
+        chores.has(index) || (entry.do === 'command' && !kept.includes(index)) ? index : [],
+      ),
+    log: output.map(({ source, text, atMs }) => ({
+      at: Math.max(0, Math.round(now - (performance.now() - atMs) * MICROS_PER_MS)),
+      ...{ machine: SERVICE_MACHINE, source, text: shortened(testbed.redact(text)) },
+    })),
+  };
+  return { scenario, seed: run.world.kernel.seed, test };
+};
+
 export const roundEvidenceOf = (testbed: Testbed, usual: UsualService, played: ServiceRound): RoundEvidence => {
-  const [{ seen, later, answer, failures }, { run }] = [played, testbed.live];
-  const isOfExit = failures.some(({ verdict }) => verdict === 'exit');
-  const output = (testbed.service?.output ?? []).filter(({ atMs }) => isOfExit || atMs >= (seen?.fromMs ?? 0));
+  const { seen, later, answer, failures } = played;
+  const output = (testbed.service?.output ?? []).filter(({ atMs }) => atMs >= (seen?.fromMs ?? 0));
   const linesOf = (activity: typeof later): readonly string[] =>
     activity === null || seen === null
       ? []
       : condensed(usual.request.causedIn(activity).map((one) => testbed.redact(commandLine(one, seen.round))));
-  const [scenario, now] = [run.recording(), run.nowMicros];
-  const microsAt = (ms: number): number => Math.max(0, Math.round(now - (performance.now() - ms) * MICROS_PER_MS));
-  const test: SavedTest = {
-    steps: [],
-    omitted: 0,
-    failure: { machine: SERVICE_MACHINE, from: now, to: now, text: failures.map(({ message }) => message).join('. ') },
-    kept: seen?.round.stepIndexes ?? [],
-    chores: run.world.plan
-      .reports()
-      .flatMap(({ entry }, index) =>
-        entry.do === 'command' || seen?.round.outageSteps?.chores.includes(index) ? index : [],
-      )
-      .filter((index) => !seen?.round.stepIndexes.includes(index)),
-    log: output.map(({ source, text, atMs }) => ({
-      ...{ at: microsAt(atMs), machine: SERVICE_MACHINE, source },
-      text: shortened(testbed.redact(text)),
-    })),
-  };
+  const body = testbed.shown(answer?.lines ?? []).slice(-ANSWER_LINES_SHOWN);
   return {
     reaction: seen === null ? '' : testbed.redact(reactionSentence(seen.round, usual.round)),
-    answer: answer
-      ? [`${answer.status} after ${durationText(answer.tookMs)}`, ...testbed.shown(answer.lines).slice(-3)]
-      : [],
+    answer: answer === undefined ? [] : [`${answer.status} after ${durationText(answer.tookMs)}`, ...body],
     commands: linesOf(seen?.activity ?? null),
     laterCommands: failures.some(({ verdict }) => verdict === 'unrecovered') ? linesOf(later) : [],
     log: testbed.shown(output.map(({ text }) => text)),
-    recording: scenario && { scenario, seed: run.world.kernel.seed, test },
+    recording: recordingOf(testbed, played, output),
   };
 };
 
 /** Rounds a measured time. */
-export const durationText = (ms: number): string => lengthText(ms < 1000 ? Math.ceil(ms) : Math.round(ms / 100) * 100);
+export const durationText = (ms: number): string =>
+  lengthText(ms < MS_PER_SECOND ? Math.ceil(ms) : Math.round(ms / 100) * 100);

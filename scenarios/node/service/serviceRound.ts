@@ -23,9 +23,10 @@ import type { UsualService } from './learnService.ts';
 import type { RealClock } from './realClock.ts';
 import type { ServiceAnswer } from './serviceCall.ts';
 import { recoveryCheckOf } from './serviceRecovery.ts';
-import { awaitPort, prepareRound, setUpOnce } from './serviceStart.ts';
+import { START_MS_MAX, awaitPort, prepareRound, setUpOnce } from './serviceStart.ts';
 import type { Testbed } from './testbed.ts';
 import { UNAWAITED_MS, type WriteFindings } from './usualRequest.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
  * The ways in which a service can fail:
@@ -63,15 +64,13 @@ export class ServiceRound {
   /** Why the round shows nothing, or null. */
   whyVoid: string | null = null;
   /** Null if the service has ended before the fault. `activity` has the commands up to the recovery check. */
-  seen: { readonly round: Round; readonly activity: Activity; readonly fromMs: number } | null = null;
+  seen: { readonly round: Round; activity: Activity; readonly fromMs: number } | null = null;
   /** The commands of the recovery check. */
   later: Activity | null = null;
   readonly #testbed: Testbed;
   readonly #usual: UsualService;
   readonly #trial: Trial;
   #workedAgain: Pick<OutageRow, 'hasRecovered' | 'workedAgainMs'> = {};
-  /** How the service has ended when it was started without Redis, or null. */
-  #refusal: string | null = null;
   #calls: LaterCalls | null = null;
 
   constructor(testbed: Testbed, usual: UsualService, trial: Trial) {
@@ -91,9 +90,7 @@ export class ServiceRound {
     const [{ answer }, { service }] = [this, this.#testbed];
     if (this.failures.some(({ verdict }) => verdict === 'exit'))
       return { got: 'crash', error: service?.ending ?? '', hasRecovered: false };
-    if (answer === undefined)
-      return { got: 'nothing', error: this.#refusal ?? 'it waits for Redis', ...this.#workedAgain };
-    const { got, status, tookMs } = answer;
+    const { got, status, tookMs } = answer as ServiceAnswer;
     return { got, ...(got === 'error' && { error: status }), waitedMs: Math.round(tookMs), ...this.#workedAgain };
   }
 
@@ -122,29 +119,31 @@ export class ServiceRound {
     if (isBroken || hasChanged || hasExited() || testbed.live.run.checkLimits() !== null) testbed.data = null;
   }
 
-  async #play(clock: RealClock): Promise<true> {
+  async #play(clock: RealClock): Promise<void> {
     const [testbed, trial, { request }] = [this.#testbed, this.#trial, this.#usual];
     await prepareRound(testbed, clock);
     await clock.sleep(0);
     const round = new Round(testbed.live.run, trial);
-    const activity = new Activity(testbed.world);
-    this.seen = { round, activity, fromMs: clock.nowMs() };
-    if (trial.fault === 'downAtStart') await testbed.stopService();
-    await round.begin(clock);
-    if (round.whyVoid === null) await (trial.fault === 'downAtStart' ? this.#startAway(clock) : this.#request(clock));
-    const isDone = (): boolean => !round.isUnhit && (request.isDone(activity) || this.answer?.got !== 'result');
+    const seen = (this.seen = { round, activity: new Activity(testbed.world), fromMs: clock.nowMs() });
+    if (trial.fault === 'downAtStart') {
+      await this.#startAway(clock, round);
+      // What the start and the set-up have sent is not the request's.
+      seen.activity.stop();
+      seen.activity = new Activity(testbed.world);
+    } else await round.begin(clock);
+    if (round.whyVoid === null) await this.#request(clock);
+    const isDone = (): boolean => !round.isUnhit && (request.isDone(seen.activity) || this.answer?.got !== 'result');
     await clock.until(isDone, round.isUnhit ? request.followingMs + QUEUED_MS_MAX : request.followingMs);
     await clock.sleep(UNAWAITED_MS / 2);
     await round.finish(clock);
-    const overMs = clock.nowMs() - ((round.finishedMs ?? 0) - (round.outageSteps?.endedMs ?? round.finishedMs ?? 0));
     this.whyVoid = round.isUnhit ? 'the service did not send that command again' : round.whyVoid;
-    if (trial.fault === 'downAtStart') await this.#supervise(clock);
-    if (this.whyVoid !== null) return true;
+    if (this.whyVoid !== null) return;
+    const nowMs = testbed.world.kernel.now / MICROS_PER_MS;
+    const overMs = clock.nowMs() - (nowMs - (round.outageSteps?.endedMs ?? nowMs));
     this.remarks.push(...missedShard(round));
-    await this.#judgeWrites(clock, round, activity);
-    activity.stop();
+    await this.#judgeWrites(clock, round, seen.activity);
+    seen.activity.stop();
     await this.#checkRecovery(clock, round, overMs);
-    return true;
   }
 
   /** When a second request follows the first: to meet a client that has noticed the outage, or a server that loads. */
@@ -180,41 +179,38 @@ export class ServiceRound {
     if (failed !== undefined && isOptional) this.#fail('error', optionalText(new Error(failed.status), testbed));
   }
 
-  /** Starts the service while the servers are down. It may wait for them, or end and leave that to its supervisor. */
-  async #startAway(clock: RealClock): Promise<void> {
+  /** Starts the service while the servers are down. If it ends then, it is started again, as by a supervisor. */
+  async #startAway(clock: RealClock, round: Round): Promise<void> {
     const [testbed, { listens, tookMs }] = [this.#testbed, this.#usual.start];
-    const [service, endMs] = [await testbed.startService(), clock.nowMs() + tookMs + DOWN_MS_MIN];
-    const isUp = listens && (await awaitPort(testbed, clock, endMs - clock.nowMs()));
-    if (isUp) this.#refusal = 'not called; it starts';
-    await clock.until(() => service.ending !== null, isUp ? DOWN_MS_MIN : endMs - clock.nowMs());
-  }
-
-  /** Starts a service again that has ended without Redis, as a supervisor would. */
-  async #supervise(clock: RealClock): Promise<void> {
-    const [testbed, { listens, tookMs }] = [this.#testbed, this.#usual.start];
-    const awaitStart = (): Promise<unknown> =>
-      listens ? awaitPort(testbed, clock, 2 * tookMs + testbed.options.recoverMs) : clock.sleep(tookMs);
-    if (testbed.service?.ending === null) await awaitStart();
-    if (testbed.service?.ending !== null) {
-      this.#refusal = `it does not start (${testbed.service?.ending})`;
+    const hasEnded = (): boolean => testbed.service?.ending !== null;
+    const awaitStart = (extraMs: number): Promise<boolean> =>
+      listens ? awaitPort(testbed, clock, 2 * tookMs + extraMs) : clock.until(hasEnded, tookMs);
+    await testbed.stopService();
+    await round.begin(clock);
+    await testbed.startService();
+    await awaitStart(0);
+    await clock.until(hasEnded, DOWN_MS_MIN);
+    await round.finish(clock);
+    if (listens) await awaitStart(testbed.options.recoverMs);
+    if (hasEnded()) {
+      this.remarks.push(notJudged(`that the service ends with ${testbed.service?.ending} if it starts without Redis`));
       await testbed.startService();
-      await awaitStart();
+      await awaitStart(START_MS_MAX);
     }
     testbed.isWatched = true;
     // The set-up may have left something in the memory of the earlier process. If it fails, so will the requests.
-    if (!testbed.options.setsUpEachRound) await setUpOnce(testbed, clock);
+    await setUpOnce(testbed, clock);
   }
 
   async #judgeWrites(clock: RealClock, round: Round, activity: Activity): Promise<void> {
     const [{ options, live }, { request }, { fault }] = [this.#testbed, this.#usual, this.#trial];
-    if (options.isOptional || fault === 'emptied' || this.answers.length === 0) return;
+    if (options.isOptional || fault === 'emptied') return;
     if (live.run.checkLimits() !== null)
       return void this.remarks.push(notJudged('the writes of a round with too many commands to record'));
     const lost = fault === 'primaryLost' ? (round.passages.find((one) => round.isHit(one))?.command ?? null) : null;
     const hasSucceeded = this.answers.some(({ got }) => got === 'result');
     const compare = (): WriteFindings => request.compare(activity, this.answers.length, lost);
-    if (hasSucceeded)
-      await clock.until(() => compare().unwritten.length + compare().unfollowed.length === 0, QUEUED_MS_MAX);
+    if (hasSucceeded) await clock.until(() => compare().unfollowed.length === 0, QUEUED_MS_MAX);
     const { twice, unwritten, unfollowed } = compare();
     if (twice.length > 0) this.#fail('twice', `${someText(twice)} ran twice for one request`);
     if (lost !== null) this.remarks.push(notJudged(LOST_WRITES));
@@ -247,7 +243,8 @@ export class ServiceRound {
     for (const { text } of breakages) this.#fail('unrecovered', `${period}, and ${text}`);
     this.remarks.push(...excusesOf(recovery, wording));
     const { workedAtMs, isPrompt, first } = recovery;
-    const isFirst = isPrompt && !(isOutage(trial) && trial.isBefore && this.answer?.got !== 'result');
+    const wasOver = isOutage(trial) && (trial.isBefore || trial.fault === 'downAtStart');
+    const isFirst = isPrompt && !(wasOver && this.answer?.got !== 'result');
     if (breakages.length > 0) this.#workedAgain = { hasRecovered: false };
     else if (workedAtMs !== null)
       this.#workedAgain = { hasRecovered: true, ...(!isFirst && { workedAgainMs: Math.round(workedAtMs - overMs) }) };

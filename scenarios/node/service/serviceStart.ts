@@ -3,14 +3,14 @@
  *
  * Invariant: a service whose first request does not reach the simulated deployment gets no further request.
  */
-import { said } from '../../../engine/core/said.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { OutageSteps } from '../sweep/outageSteps.ts';
-import { Activity } from './activity.ts';
+import { Activity, type Exchange, errorKindsIn } from './activity.ts';
 import { DataCopy } from './dataCopy.ts';
 import type { RealClock } from './realClock.ts';
 import type { ServiceAnswer } from './serviceCall.ts';
-import { type ServiceRequest, usesPort } from './serviceOptions.ts';
+import { PORT_MARK, usesPort } from './serviceOptions.ts';
 import { isListening } from './servicePorts.ts';
 import type { Testbed } from './testbed.ts';
 import type { UsualRequest } from './usualRequest.ts';
@@ -20,14 +20,17 @@ export interface UsualStart {
   readonly listens: boolean;
   /** The connections that the service has opened by itself. */
   readonly connections: number;
+  /** The time until its first request had succeeded. */
   readonly tookMs: number;
+  /** The kinds of error reply that remained after that request. */
+  readonly errors: ReadonlySet<string>;
   /** Whether the first request creates data that later ones need, such as a consumer group. The copy then has it. */
   readonly keepsFirstRequest: boolean;
 }
 
 /** The commands that follow a request within this time belong to it. It outlasts a worker's poll of one second. */
 export const FOLLOWING_MS = 1200;
-const START_MS_MAX = 120_000;
+export const START_MS_MAX = 120_000;
 /** A service that need not have a port gets this long before the first call. */
 const PORTLESS_MS = 2000;
 const CALM_MS_MAX = 5000;
@@ -59,7 +62,7 @@ const awaitStart = async (testbed: Testbed, clock: RealClock, usual: UsualStart 
   await checkRunning(testbed);
   if (needsPort && !listens)
     throw testbed.problem(
-      said`the service did not listen on port ${testbed.port} within ${START_MS_MAX / MS_PER_SECOND} s; it gets that port as PORT, and in place of {port} in its command`,
+      said`the service did not listen on port ${testbed.port} within ${START_MS_MAX / MS_PER_SECOND} s; it gets that port as PORT, and in place of ${PORT_MARK} in its command`,
     );
   if (usual !== null) await clock.until(() => testbed.connections >= usual.connections, 2 * usual.tookMs);
   const endMs = clock.nowMs() + CALM_MS_MAX;
@@ -106,26 +109,34 @@ const setUp = async (testbed: Testbed, clock: RealClock): Promise<void> => {
     );
 };
 
-/** Makes the first request, and waits for what follows it. A client may still be connecting, and skip its commands. */
-const warmUp = async (testbed: Testbed, clock: RealClock, usual: UsualRequest | null): Promise<void> => {
-  const request: ServiceRequest = testbed.options.request;
-  let isUnsent = false;
+/** Makes the first request, and waits for what follows it. */
+const warmUp = async (
+  testbed: Testbed,
+  clock: RealClock,
+  usual: UsualRequest | null,
+): Promise<{ readonly errors: ReadonlySet<string>; readonly answeredMs: number }> => {
+  const last = { exchanges: [] as readonly Exchange[], answeredMs: 0, isUnsent: false };
   const attempt = async (): Promise<ServiceAnswer> => {
-    const activity = new Activity(testbed.world);
-    const answer = await testbed.call(request, clock, START_MS_MAX);
+    const [activity, { connections }] = [new Activity(testbed.world), testbed];
+    const answer = await testbed.call(testbed.options.request, clock, START_MS_MAX);
+    last.answeredMs = clock.nowMs();
     if (answer.got === 'result')
       await clock.until(() => usual?.isDone(activity) === true, usual?.followingMs ?? FOLLOWING_MS);
     activity.stop();
-    isUnsent = answer.got === 'result' && activity.exchanges.length === 0;
-    return isUnsent && usual !== null ? { ...answer, got: 'error' } : answer;
+    last.exchanges = activity.exchanges;
+    last.isUnsent = answer.got === 'result' && last.exchanges.length === 0;
+    // A client that is still connecting to the simulated deployment may skip its commands.
+    const mayBeConnecting = usual !== null || (connections === 0 && testbed.connections > 0);
+    return last.isUnsent && mayBeConnecting ? { ...answer, got: 'error' } : answer;
   };
   const answer = await persist(testbed, clock, attempt);
-  if (isUnsent) throw testbed.problem(UNSENT());
+  if (last.isUnsent) throw testbed.problem(UNSENT());
   if (answer.got !== 'result')
     throw testbed.problem(said`the request failed with ${answer.status}, even without a fault`, answer);
+  return { errors: errorKindsIn(last.exchanges), answeredMs: last.answeredMs };
 };
 
-export const UNSENT = (): ReturnType<typeof said> =>
+export const UNSENT = (): Said =>
   said`the request sent no command to the simulated deployment, so the service may be using a real Redis; make it read the address from REDIS_URL or the other REDIS_* variables, and choose a request that uses Redis`;
 
 /** Restores the data with which a round begins. */
@@ -146,15 +157,16 @@ export const startTestbed = async (
     const copy = (): Promise<DataCopy> => DataCopy.take(new OutageSteps(testbed.live.run, clock));
     await testbed.startService();
     const listens = await awaitStart(testbed, clock, usual?.start ?? null);
-    const [{ connections }, tookMs] = [testbed, clock.nowMs() - fromMs];
+    const { connections } = testbed;
     if (!setsUpEachRound) await setUp(testbed, clock);
     const data = keepsFirstRequest ? null : await copy();
     if (setsUpEachRound) await setUp(testbed, clock);
-    await warmUp(testbed, clock, usual?.request ?? null);
+    const { errors, answeredMs } = await warmUp(testbed, clock, usual?.request ?? null);
+    const tookMs = answeredMs - fromMs;
     testbed.data = data ?? (await copy());
     await checkRunning(testbed);
     testbed.isWatched = true;
-    return { listens: listens || (await isListening(testbed.port)), connections, tookMs, keepsFirstRequest };
+    return { listens: listens || (await isListening(testbed.port)), connections, tookMs, errors, keepsFirstRequest };
   });
   await checkRunning(testbed);
   return start as UsualStart;

@@ -87,7 +87,7 @@ export class ServiceSweep {
     const [jobs, results] = [Math.min(this.#options.jobs, chosen.length), new Map<NamedTrial, TrialResult>()];
     listener.planned(usual, chosen, jobs);
     const work = async (testbed: Testbed): Promise<void> => {
-      if (testbed !== first) await this.#startBeside(testbed, usual);
+      if (testbed !== first) await this.#startBeside(testbed, usual, () => queue.length > 0);
       for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
         const result = await this.#try(testbed, usual, next);
         results.set(next, result);
@@ -117,15 +117,17 @@ export class ServiceSweep {
     return testbed;
   }
 
-  #start(testbed: Testbed, usual: UsualService): Promise<unknown> {
-    const start = (this.#starts.shift() as Promise<unknown>).then(() => startTestbed(testbed, usual));
+  #start(testbed: Testbed, usual: UsualService, isNeeded: () => boolean = () => true): Promise<unknown> {
+    const start = (this.#starts.shift() as Promise<unknown>).then(
+      async () => isNeeded() && startTestbed(testbed, usual),
+    );
     this.#starts.push(start.catch(() => undefined));
     return start;
   }
 
-  async #startBeside(testbed: Testbed, usual: UsualService): Promise<void> {
+  async #startBeside(testbed: Testbed, usual: UsualService, isNeeded: () => boolean): Promise<void> {
     try {
-      await this.#start(testbed, usual);
+      await this.#start(testbed, usual, isNeeded);
     } catch (error) {
       if (!(error instanceof ServiceError)) throw error;
       throw new ServiceError(

@@ -14,10 +14,18 @@ import { serviceTraffic } from './activity.ts';
 import type { DataCopy } from './dataCopy.ts';
 import { RealClock } from './realClock.ts';
 import { type ServiceAnswer, callService, withPort } from './serviceCall.ts';
-import { CALLER_MACHINE, SERVICE_MACHINE, type ServiceOptions, type ServiceRequest } from './serviceOptions.ts';
+import {
+  CALLER_MACHINE,
+  PORT_MARK,
+  SERVICE_MACHINE,
+  type ServiceOptions,
+  type ServiceRequest,
+} from './serviceOptions.ts';
 import { choosePort, isListening, releasePort } from './servicePorts.ts';
 import { UserProcess } from './userProcess.ts';
 import { ServiceError } from './serviceError.ts';
+import { inheritedVariables, serviceRedactor } from './serviceSecrets.ts';
+import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
 
 const LINES_SHOWN = 8;
 const LINE_LENGTH_MAX = 200;
@@ -26,6 +34,8 @@ const LIBRARIES_MAX = 10;
 export class Testbed {
   readonly options: ServiceOptions;
   readonly live: LiveDeployment;
+  /** Knows more than the run's own, which replaces only certain secrets as they are sent. */
+  readonly redactor: Redactor;
   /** The names that the service's client libraries have announced. */
   readonly libraries: Set<string> = new Set();
   /** The data with which each round begins. Null until the service has started, and once it needs a restart. */
@@ -44,6 +54,7 @@ export class Testbed {
   private constructor(options: ServiceOptions, live: LiveDeployment) {
     this.options = options;
     this.live = live;
+    this.redactor = serviceRedactor(options);
   }
 
   static async open(options: ServiceOptions): Promise<Testbed> {
@@ -61,7 +72,7 @@ export class Testbed {
     return this.world.applications.outside.find(({ name }) => name === SERVICE_MACHINE)?.connections ?? 0;
   }
 
-  readonly redact = (text: string): string => this.world.applications.secrets.redactor.text(text);
+  readonly redact = (text: string): string => this.redactor.text(this.world.applications.secrets.redactor.text(text));
 
   /** Returns the last of the lines, without secrets. Of lines that differ only in their times, it keeps the last. */
   shown(lines: readonly string[]): readonly string[] {
@@ -128,8 +139,7 @@ export class Testbed {
     if (this.#isUsed) await this.live.reset();
     [this.#isUsed, this.data] = [true, null];
     const { world, libraries } = this;
-    for (const secret of certainSecretsOf(process.env as Record<string, string>))
-      world.applications.secrets.redactor.add(secret);
+    for (const secret of certainSecretsOf(inheritedVariables())) world.applications.secrets.redactor.add(secret);
     watchMissingCommands(world, (command) => void (command.sent.by === SERVICE_MACHINE && (this.#missing ??= command)));
     serviceTraffic(world).replyObservers.add(({ name, argv: [, subcommand, attribute, value] }) => {
       if (name === 'client' && `${subcommand} ${attribute}`.toLowerCase() === 'setinfo lib-name')
@@ -143,7 +153,7 @@ export class Testbed {
     releasePort(this.port);
     this.port = fixedPort ?? (await choosePort());
     if (fixedPort !== null && (await isListening(fixedPort)))
-      throw new ConfigError(said`port ${fixedPort} is already in use; stop that program, or put {port} in --url`);
+      throw new ConfigError(said`port ${fixedPort} is already in use; stop that program, or put ${PORT_MARK} in --url`);
     if (this.#isClosed) throw new ConfigError(said`the deployment has stopped`);
     const variables = this.#variables(SERVICE_MACHINE);
     const service = new UserProcess(

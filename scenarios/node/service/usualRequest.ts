@@ -25,15 +25,17 @@ export interface WriteFindings {
   readonly twice: readonly string[];
   /** The writes that the request itself usually makes. */
   readonly unwritten: readonly string[];
-  /** Those that usually follow it, such as a worker's. */
+  /** The same, with those that usually follow it, such as a worker's. */
   readonly unfollowed: readonly string[];
 }
 
+/** How often a write runs without a fault. */
 interface UsualWrite {
-  readonly most: number;
   readonly adds: boolean;
-  /** Who owes it, if anyone. */
-  readonly owedBy: 'request' | 'worker' | null;
+  readonly most: number;
+  /** The least number that is owed to the caller: by the request itself, and together with the work that follows it. */
+  readonly direct: number;
+  readonly owed: number;
 }
 
 /** A command that is not awaited may arrive this long after the answer. */
@@ -125,8 +127,8 @@ export class UsualRequest {
       twice: where(
         ({ most, adds: isAdding }, pattern) => isAdding && (surviving.get(pattern)?.length ?? 0) > most * requests,
       ),
-      unwritten: where(({ owedBy }, pattern) => owedBy === 'request' && !all.has(pattern)),
-      unfollowed: where(({ owedBy }, pattern) => owedBy === 'worker' && !all.has(pattern)),
+      unwritten: where(({ direct }, pattern) => (all.get(pattern)?.length ?? 0) < direct),
+      unfollowed: where(({ owed }, pattern) => (all.get(pattern)?.length ?? 0) < owed),
     };
   }
 
@@ -146,12 +148,13 @@ export class UsualRequest {
     });
     for (const [pattern, [first]] of byRound.at(-1) ?? []) {
       const each = byRound.map((writes) => writes.get(pattern) ?? []);
-      const always = (isMet: (one: NonNullable<typeof first>) => boolean): boolean =>
-        each.every((some) => some.some(isMet));
+      const leastOf = (isMet: (one: NonNullable<typeof first>) => boolean): number =>
+        Math.min(...each.map((some) => some.filter(isMet).length));
       this.#writes.set(pattern, {
-        most: Math.max(...each.map(({ length }) => length)),
         adds: first !== undefined && adds(first.write),
-        owedBy: always((one) => one.isOwed && one.isDirect) ? 'request' : always((one) => one.isOwed) ? 'worker' : null,
+        most: Math.max(...each.map(({ length }) => length)),
+        direct: leastOf((one) => one.isOwed && one.isDirect),
+        owed: leastOf((one) => one.isOwed),
       });
     }
   }

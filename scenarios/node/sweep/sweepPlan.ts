@@ -24,7 +24,7 @@ import { directiveOf } from '../../../sim/model/topology/topology.ts';
 /** A kind of fault that `sim.everyFault` tries. */
 export type SweepFault = CommandFault | Outage;
 
-export const SWEEP_FAULTS: readonly SweepFault[] = [...COMMAND_FAULT_NAMES, ...OUTAGE_NAMES];
+const KINDS: readonly SweepFault[] = [...COMMAND_FAULT_NAMES, ...OUTAGE_NAMES];
 
 /** An entry of the option `accept` of `sim.everyFault`. */
 export interface AcceptedFailure {
@@ -60,7 +60,7 @@ export interface EveryFaultOptions {
   readonly optional?: boolean;
 }
 
-const KIND = oneOfNames(said`fault`, SWEEP_FAULTS);
+const KIND = oneOfNames(said`fault`, KINDS);
 
 const PATTERN = generated('', (value, path) => {
   const problem = patternFormProblem(readAs<string>(FREE_TEXT, value, path));
@@ -255,7 +255,7 @@ const applies = (fault: CommandFault, command: SweptCommand, round: SweptRound, 
 };
 
 export const planSweep = (round: SweptRound, options: EveryFaultOptions, targets: SweepTargets): SweepPlan => {
-  const { kinds = SWEEP_FAULTS, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
+  const { kinds = KINDS, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
   const lengths = [...new Set(lengthsMs.map(Math.round))].sort((left, right) => left - right);
   const commands = commandsOf(round.own);
   const groups = groupBy(commands, (command) => likenessOf(command, targets));
@@ -286,8 +286,7 @@ export const planSweep = (round: SweptRound, options: EveryFaultOptions, targets
   );
   const untried = kinds.filter(
     (kind) =>
-      [...all, ...outages].every(({ fault }) => fault !== kind) &&
-      (!SPECIAL_KINDS.includes(kind) || kinds !== SWEEP_FAULTS),
+      [...all, ...outages].every(({ fault }) => fault !== kind) && (!SPECIAL_KINDS.includes(kind) || kinds !== KINDS),
   );
   const [faults, taken] = [all.filter((one) => !isTaken(one)), all.filter(isTaken)];
   return { faults, outages, untried, seen: commands.length, repeats: leftOut, taken };

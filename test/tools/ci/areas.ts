@@ -23,9 +23,9 @@ export const AREAS = {
     ],
   },
   apps: {
-    sources: 'scenarios/node/{app,live}, scenarios/integrations, scenarios/cli/up, sim/applications',
+    sources: 'scenarios/node/{app,live,service}, scenarios/integrations, scenarios/cli/{up,sweep}, sim/applications',
     tests: [
-      /\/(?:apps?|applications|examples|live|outside|pytest|python|watchdog)|Apps/,
+      /\/(?:apps?|applications|examples|live|outside|pytest|python|watchdog|serviceSweep|node\/service|cli\/sweep)|Apps/,
       /^test\/(?:gate|simulation)\/clients\b/,
     ],
   },

@@ -7,10 +7,9 @@
  *
  * Invariant: a repeat replaces a run only if it ends in the same way.
  */
-import type { ExpandedScenario } from '../../../../sim/index.ts';
 import { realPasswords } from '../../../../sim/model/secrets/placeholders.ts';
 import { Redactor, namesIn } from '../../../../sim/model/secrets/redactor.ts';
-import { certainSecretsOf, secretsOf } from '../../runtime/secrets.ts';
+import { certainSecretsOf, revealsSecret, secretsOf } from '../../runtime/secrets.ts';
 import { type CommandOrigins, sourceLineOf } from '../body/commandOrigins.ts';
 import { withText } from '../../errors/errorText.ts';
 import { redactError } from './redactError.ts';
@@ -57,15 +56,9 @@ class ScriptSecrets {
   /** Whether the run that has just ended has sent a secret without replacing it. */
   isRevealedBy({ recording }: ScriptResult): boolean {
     const redactor = this.redactorOf([...this.known].filter((secret) => !this.replaced.has(secret)));
-    return recording !== null && textsOf(recording).some((text) => redactor.isRevealedBy(text));
+    return recording !== null && revealsSecret(recording, redactor);
   }
 }
-
-const textsOf = ({ plan, workload: { outside = [] } }: ExpandedScenario): readonly string[] => {
-  const within = (value: unknown): readonly string[] =>
-    typeof value === 'string' ? [value] : typeof value === 'object' ? Object.values(value ?? {}).flatMap(within) : [];
-  return within([plan, outside]);
-};
 
 const bySetup = new WeakMap<ScriptSetup, ScriptSecrets>();
 /** The key stands for a run: both its harness and its result have it. */
