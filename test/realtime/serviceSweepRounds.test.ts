@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { SweepReport } from '../../scenarios/cli/documents/sweepDocument.ts';
-import { sweptFolder } from '../support/sweepCommand.ts';
+import { SWEPT_URL, sweptFolder } from '../support/sweepCommand.ts';
 
 const LOST = ['--only', 'requestLost', '--only', 'replyLost', '--json'];
 const SEED = ['--set-up', 'curl -fsS 127.0.0.1:{port}/seed'];
@@ -50,6 +50,13 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
       await sweptFolder(onTestFinished, handler).sweep([...SEED, '--set-up-each-round', ...LOST]),
     );
     expect([report.notJudged, ...Object.values(resultsOf(report))]).toEqual([[], 'passed', 'passed']);
+  });
+
+  test('a large data set gets one process by default', async ({ onTestFinished }) => {
+    const fill = 'await redis.mset(Array.from({ length: 2001 }, (_, index) => [index, 1]).flat());';
+    const { begin, lines } = sweptFolder(onTestFinished, "await redis.incr('a');", fill);
+    const words = ['sweep', 'standalone', '--url', SWEPT_URL, ...LOST, '--', process.execPath, 'service.mjs'];
+    expect([reportOf(await begin(words).ended).faults.length, lines('starts').length]).toEqual([2, 1]);
   });
 
   test('data that only the first request creates is kept', async ({ onTestFinished }) => {

@@ -71,6 +71,7 @@ export const parseSweepFlags = (
     throw new ConfigError(said`--jobs: several services need their own ports, so put ${PORT_MARK} in --url`);
   return {
     ...{ command, request, fixedPort, setsUpEachRound, jobs, ...parseTls(flags) },
+    areJobsGiven: flags.jobs !== undefined,
     setUp: flags.setUp ?? null,
     isOptional: flags.optional === true,
     withinMs: flags.within === undefined ? undefined : parseTime(flags.within, '--within'),

@@ -1,6 +1,6 @@
 /**
  * Copies the data of a deployment, and restores it before each round. Only the keys that have been written since, and
- * those that expire, are touched.
+ * those that may expire soon, are touched.
  *
  * Invariant: it acts only through the simulated network, so a recording replays it.
  */
@@ -15,6 +15,7 @@ import type { LiveDeployment } from '../live/liveDeployment.ts';
 import { forEveryKey, ownerOf, primariesOf } from '../sweep/expiries.ts';
 import type { OutageSteps } from '../sweep/outageSteps.ts';
 import { CALLER_MACHINE } from './serviceOptions.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 interface KeyPlace {
   readonly group: string;
@@ -26,8 +27,12 @@ interface CopiedKey extends KeyPlace {
   /** 0 if it does not expire. */
   readonly ttlMs: number;
   readonly dump: string;
+  /** When it last had that whole life ahead. */
+  freshAtMs: number;
 }
 
+/** No round takes this long, so a key with more life left is as good as new. */
+const ROUND_MS_MAX = 300_000;
 const LIST = forEveryKey(`o[#o+1]={d+0,k,math.max(0,r('PTTL',k)),r('DUMP',k)}`);
 /**
  * Its arguments are the database, the time to live, the key's length, and the key followed by its dump, cut at each `@`.
@@ -98,13 +103,22 @@ export class DataCopy {
       const [rows, group] = [await steps.ask(server, 'EVAL', LIST, '0'), steps.world.groups.of(server).name];
       if (!Array.isArray(rows)) throw refusal(server, (rows as { readonly error?: string } | undefined)?.error);
       for (const [database, key, ttlMs, dump] of rows as readonly [number, Bytes, number, string][])
-        copy.#keys.set(idOf({ group, database, key }), { group, database, key, ttlMs, dump });
+        copy.#keys.set(idOf({ group, database, key }), { group, database, key, ttlMs, dump, freshAtMs: steps.nowMs });
     }
     return copy;
   }
 
+  /** The number of keys. */
+  get size(): number {
+    return this.#keys.size;
+  }
+
   async restore(live: LiveDeployment): Promise<void> {
-    const aged = [...this.#keys].filter(([, { ttlMs }]) => ttlMs > 0 || this.#isReplaced);
+    const nowMs = this.#world.kernel.now / MICROS_PER_MS;
+    const aged = [...this.#keys].filter(
+      ([, { ttlMs, freshAtMs }]) => this.#isReplaced || (ttlMs > 0 && freshAtMs + ttlMs < nowMs + ROUND_MS_MAX),
+    );
+    for (const [, copied] of aged) copied.freshAtMs = nowMs;
     const places = [...new Map([...this.#written, ...aged]).values()];
     this.#written.clear();
     this.#isReplaced = false;

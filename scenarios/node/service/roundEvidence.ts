@@ -6,7 +6,7 @@ import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { shortened } from '../errors/failureText.ts';
 import { lengthText, reactionSentence, replyText } from '../sweep/sweepText.ts';
 import type { Round } from '../sweep/round.ts';
-import type { Exchange } from './activity.ts';
+import type { Activity, Exchange } from './activity.ts';
 import type { UsualService } from './learnService.ts';
 import { SERVICE_MACHINE } from './serviceOptions.ts';
 import type { ServiceRound } from './serviceRound.ts';
@@ -63,28 +63,30 @@ const condensed = (lines: readonly string[]): readonly string[] => {
   return runs.length > COMMANDS_SHOWN ? [...shown, `and ${runs.length - COMMANDS_SHOWN} more`] : shown;
 };
 
+/** A recovery check that has passed is no part of the failure. */
+const failedMicros = ({ nowMicros }: Testbed, { later, failures }: ServiceRound): number =>
+  failures.some(({ verdict }) => verdict === 'exit' || verdict === 'unrecovered')
+    ? nowMicros
+    : (later?.fromMicros ?? nowMicros);
+
 /** The sweep's own commands to the servers are no part of what has happened to the service. */
-const recordingOf = (
-  testbed: Testbed,
-  { seen, failures }: ServiceRound,
-  output: readonly OutputLine[],
-): Recording | string => {
-  const [{ run }, { redactor }] = [testbed.live, testbed];
-  const [scenario, now, kept] = [run.recording(), run.nowMicros, seen?.round.stepIndexes ?? []];
+const recordingOf = (testbed: Testbed, played: ServiceRound, output: readonly OutputLine[]): Recording | string => {
+  const [{ run }, { redactor }, { seen, failures, steps }] = [testbed.live, testbed, played];
+  const [scenario, now, kept] = [run.recording(), failedMicros(testbed, played), seen?.round.stepIndexes ?? []];
   if (scenario === null) return 'it has too many commands';
   if (revealsSecret(scenario, redactor))
     return 'its commands contain what may be a secret of a variable or of the command line';
   const chores = new Set(seen?.round.outageSteps?.chores);
   const test: SavedTest = {
-    ...{ steps: [], omitted: 0, kept },
+    ...{ steps: steps.filter(({ from }) => from < now), omitted: 0, kept },
     failure: { machine: SERVICE_MACHINE, from: now, to: now, text: failures.map(({ message }) => message).join('. ') },
     chores: run.world.plan
       .reports()
       .flatMap(({ entry }, index) =>
         chores.has(index) || (entry.do === 'command' && !kept.includes(index)) ? index : [],
       ),
-    log: output.map(({ source, text, atMs }) => ({
-      at: Math.max(0, Math.round(now - (performance.now() - atMs) * MICROS_PER_MS)),
+    log: output.map(({ source, text, atMicros }) => ({
+      at: atMicros,
       ...{ machine: SERVICE_MACHINE, source, text: shortened(testbed.redact(text)) },
     })),
   };
@@ -93,8 +95,11 @@ const recordingOf = (
 
 export const roundEvidenceOf = (testbed: Testbed, usual: UsualService, played: ServiceRound): RoundEvidence => {
   const { seen, later, answer, failures } = played;
-  const output = (testbed.service?.output ?? []).filter(({ atMs }) => atMs >= (seen?.fromMs ?? 0));
-  const linesOf = (activity: typeof later): readonly string[] =>
+  const [fromMicros, toMicros] = [seen?.round.fromMicros ?? 0, failedMicros(testbed, played)];
+  const output = (testbed.service?.output ?? []).filter(
+    ({ atMicros }) => fromMicros <= atMicros && atMicros <= toMicros,
+  );
+  const linesOf = (activity: Activity | null): readonly string[] =>
     activity === null || seen === null
       ? []
       : condensed(usual.request.causedIn(activity).map((one) => testbed.redact(commandLine(one, seen.round))));
@@ -103,7 +108,7 @@ export const roundEvidenceOf = (testbed: Testbed, usual: UsualService, played: S
     reaction: seen === null ? '' : testbed.redact(reactionSentence(seen.round, usual.round)),
     answer: answer === undefined ? [] : [`${answer.status} after ${durationText(answer.tookMs)}`, ...body],
     commands: linesOf(seen?.activity ?? null),
-    laterCommands: failures.some(({ verdict }) => verdict === 'unrecovered') ? linesOf(later) : [],
+    laterCommands: failures.some(({ verdict }) => verdict === 'unrecovered') ? linesOf(later?.activity ?? null) : [],
     log: testbed.shown(output.map(({ text }) => text)),
     recording: recordingOf(testbed, played, output),
   };

@@ -28,6 +28,8 @@ export interface ServiceOptions {
   readonly only: readonly string[];
   readonly accept: readonly AcceptedFailure[];
   readonly jobs: number;
+  /** Whether the user has asked for that many. */
+  readonly areJobsGiven: boolean;
 }
 
 /** Whether the request goes to the port that the service gets. */

@@ -1,5 +1,5 @@
 /** One round of a service with a fault: the request, the end of the fault, and the recovery check. */
-import type { OutageRow } from '../../../sim/model/results/testActions.ts';
+import type { OutageRow, TestStep } from '../../../sim/model/results/testActions.ts';
 import { missedShard } from '../live/realTimeFaults.ts';
 import { WITHIN_MS, waitLimitMs } from '../sweep/awayCalls.ts';
 import { primariesOf } from '../sweep/expiries.ts';
@@ -27,6 +27,7 @@ import { START_MS_MAX, awaitPort, prepareRound, setUpOnce } from './serviceStart
 import type { Testbed } from './testbed.ts';
 import { UNAWAITED_MS, type WriteFindings } from './usualRequest.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { CALLER_MACHINE } from './serviceOptions.ts';
 
 /**
  * The ways in which a service can fail:
@@ -64,9 +65,11 @@ export class ServiceRound {
   /** Why the round shows nothing, or null. */
   whyVoid: string | null = null;
   /** Null if the service has ended before the fault. `activity` has the commands up to the recovery check. */
-  seen: { readonly round: Round; activity: Activity; readonly fromMs: number } | null = null;
-  /** The commands of the recovery check. */
-  later: Activity | null = null;
+  seen: { readonly round: Round; activity: Activity } | null = null;
+  /** The commands of the recovery check, and when it began. */
+  later: { readonly activity: Activity; readonly fromMicros: number } | null = null;
+  /** What the sweep has done, for the timeline. */
+  readonly steps: TestStep[] = [];
   readonly #testbed: Testbed;
   readonly #usual: UsualService;
   readonly #trial: Trial;
@@ -101,7 +104,8 @@ export class ServiceRound {
     try {
       if (!hasExited()) await testbed.during(FAILOVERS.has(fault) ? 0 : FELT_MS, (clock) => this.#play(clock));
     } finally {
-      for (const watcher of [this.seen?.round, this.seen?.activity, this.later, this.#calls?.wire]) watcher?.stop();
+      for (const watcher of [this.seen?.round, this.seen?.activity, this.later?.activity, this.#calls?.wire])
+        watcher?.stop();
     }
     testbed.checkCommands();
     if (hasExited()) {
@@ -121,10 +125,11 @@ export class ServiceRound {
 
   async #play(clock: RealClock): Promise<void> {
     const [testbed, trial, { request }] = [this.#testbed, this.#trial, this.#usual];
+    this.#note('The round begins: the data is restored');
     await prepareRound(testbed, clock);
     await clock.sleep(0);
     const round = new Round(testbed.live.run, trial);
-    const seen = (this.seen = { round, activity: new Activity(testbed.world), fromMs: clock.nowMs() });
+    const seen = (this.seen = { round, activity: new Activity(testbed.world) });
     if (trial.fault === 'downAtStart') {
       await this.#startAway(clock, round);
       // What the start and the set-up have sent is not the request's.
@@ -161,7 +166,9 @@ export class ServiceRound {
     const patientMs = Math.max(withinMs ?? 0, WITHIN_MS);
     const limitMs = isAway(trial) ? waitLimitMs(withinMs, tookMs) : patientMs + 2 * (tookMs + (trial.forMs ?? 0));
     const ask = async (): Promise<ServiceAnswer> => {
+      const fromMicros = testbed.nowMicros;
       const answer = await testbed.call(request, clock, limitMs);
+      this.#note(`The request: ${answer.status}`, fromMicros);
       this.answers.push(answer);
       return answer;
     };
@@ -187,6 +194,7 @@ export class ServiceRound {
       listens ? awaitPort(testbed, clock, 2 * tookMs + extraMs) : clock.until(hasEnded, tookMs);
     await testbed.stopService();
     await round.begin(clock);
+    this.#note('The service starts again');
     await testbed.startService();
     await awaitStart(0);
     await clock.until(hasEnded, DOWN_MS_MIN);
@@ -228,7 +236,8 @@ export class ServiceRound {
     const [testbed, trial, { request, recovery: usual }] = [this.#testbed, this.#trial, this.#usual];
     if (!isUsable(usual)) return;
     const calls = (this.#calls = new LaterCalls(new OutageSteps(testbed.live.run, clock, round.outageSteps)));
-    this.later = new Activity(testbed.world);
+    this.later = { activity: new Activity(testbed.world), fromMicros: testbed.nowMicros };
+    this.#note('The recovery check begins');
     const follow = (activity: Activity): Promise<boolean> =>
       clock.until(() => request.isDone(activity), request.followingMs);
     const check = recoveryCheckOf(testbed, clock, calls, request.tookMs, follow);
@@ -249,6 +258,10 @@ export class ServiceRound {
     else if (workedAtMs !== null)
       this.#workedAgain = { hasRecovered: true, ...(!isFirst && { workedAgainMs: Math.round(workedAtMs - overMs) }) };
     else if (trial.fault === 'emptied') this.remarks.push(unjudgedEmptied(first.get(0)?.problem ?? null, wording));
+  }
+
+  #note(text: string, from: number = this.#testbed.nowMicros): void {
+    this.steps.push({ machine: CALLER_MACHINE, from, to: this.#testbed.nowMicros, text });
   }
 
   #fail(verdict: ServiceVerdict, message: string): void {

@@ -49,6 +49,9 @@ export interface SweepListener {
   tried(result: TrialResult): void;
 }
 
+/** The deployments share one thread. A step that reads more keys than this would delay the replies of the others. */
+const SHARED_KEYS_MAX = 2000;
+
 /** The rounds that can take longest begin first, so that they end with the others. */
 const lengthOf = ({ trial }: NamedTrial): number =>
   isAway(trial) || trial.fault === 'silent' ? 3 : isOutage(trial) ? 2 : Number((trial.forMs ?? 0) > 1000);
@@ -84,7 +87,11 @@ export class ServiceSweep {
     const usual = await learnService(first);
     const chosen = chosenOf(usual.trials, this.#options.only);
     const queue = chosen.toSorted((left, right) => lengthOf(right) - lengthOf(left));
-    const [jobs, results] = [Math.min(this.#options.jobs, chosen.length), new Map<NamedTrial, TrialResult>()];
+    const isLarge = !this.#options.areJobsGiven && (first.data?.size ?? 0) > SHARED_KEYS_MAX;
+    const [jobs, results] = [
+      Math.min(isLarge ? 1 : this.#options.jobs, chosen.length),
+      new Map<NamedTrial, TrialResult>(),
+    ];
     listener.planned(usual, chosen, jobs);
     const work = async (testbed: Testbed): Promise<void> => {
       if (testbed !== first) await this.#startBeside(testbed, usual, () => queue.length > 0);

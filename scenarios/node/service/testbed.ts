@@ -67,6 +67,12 @@ export class Testbed {
     return this.live.run.world;
   }
 
+  /** The simulated time, brought up to the real one. */
+  get nowMicros(): number {
+    this.live.act(() => {});
+    return this.live.run.nowMicros;
+  }
+
   /** How many connections the service has opened to this deployment. */
   get connections(): number {
     return this.world.applications.outside.find(({ name }) => name === SERVICE_MACHINE)?.connections ?? 0;
@@ -159,6 +165,7 @@ export class Testbed {
     const service = new UserProcess(
       command.map((word) => withPort(word, variables.PORT)),
       variables,
+      () => this.nowMicros,
     );
     this.service = service;
     service.ended.then(

@@ -14,11 +14,11 @@ import { childVariables, guardChild, signalChild, startError } from '../live/chi
 export interface OutputLine {
   readonly source: 'stdout' | 'stderr';
   text: string;
-  /** When it began, by `performance.now()`. */
-  readonly atMs: number;
+  /** When it began. */
+  readonly atMicros: number;
 }
 
-const LINES_MAX = 100;
+const LINES_MAX = 200;
 const LINE_LENGTH_MAX = 4000;
 /** A service gets this long to end its own children. A sweep restarts it often, so it does not wait for more. */
 const STOPPING_MS_MAX = 1000;
@@ -34,8 +34,12 @@ export class UserProcess {
   readonly #child: ChildProcess;
   readonly #lines: OutputLine[] = [];
 
-  /** `command` is a program with its arguments, or a line for the shell. */
-  constructor(command: readonly string[] | string, variables: Readonly<Record<string, string>>) {
+  /** `command` is a program with its arguments, or a line for the shell. `nowMicros` dates its output. */
+  constructor(
+    command: readonly string[] | string,
+    variables: Readonly<Record<string, string>>,
+    nowMicros: () => number = () => 0,
+  ) {
     const [program = '', ...args] = [command].flat();
     const child = spawn(program, args, {
       // Python would hold its output back in a pipe, and a failure would show none of it.
@@ -46,7 +50,7 @@ export class UserProcess {
     });
     const dismiss = guardChild(child, IS_GROUP);
     this.#child = child;
-    for (const source of ['stdout', 'stderr'] as const) this.#read(child[source], source);
+    for (const source of ['stdout', 'stderr'] as const) this.#read(child[source], source, nowMicros);
     const closed = new Promise((resolve) => child.once('close', resolve));
     this.ended = new Promise<number | null>((resolve, reject) => {
       child.on('error', (error) => reject(startError(program, error)));
@@ -80,13 +84,14 @@ export class UserProcess {
     clearTimeout(timer);
   }
 
-  #read(stream: Readable | null, source: OutputLine['source']): void {
+  #read(stream: Readable | null, source: OutputLine['source'], nowMicros: () => number): void {
     let open: OutputLine | null = null;
     stream?.setEncoding('utf8').on('data', (chunk: string) => {
+      const atMicros = nowMicros();
       for (const [index, part] of chunk.split('\n').entries()) {
         if (index > 0) open = null;
         if (part === '') continue;
-        if (open === null) this.#lines.push((open = { source, text: '', atMs: performance.now() }));
+        if (open === null) this.#lines.push((open = { source, text: '', atMicros }));
         open.text = (open.text + part).slice(0, LINE_LENGTH_MAX);
       }
       this.#lines.splice(0, Math.max(0, this.#lines.length - LINES_MAX));
