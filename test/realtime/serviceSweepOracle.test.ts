@@ -47,6 +47,8 @@ const IN_CI: readonly (readonly [DefectName, Library])[] = [
   ['retries a script that is not idempotent', 'redis-py'],
   ['hides a failed write', 'node-redis'],
   ['hides a failed write', 'redis-py'],
+  ['hides a failed write after it has published', 'ioredis'],
+  ['hides a failed write after it has queued a job', 'redis-py'],
 ];
 
 const everyPair = (): readonly ServicePair[] =>

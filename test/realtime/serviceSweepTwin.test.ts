@@ -26,6 +26,7 @@ const IN_CI: readonly Case[] = [
   ['crashes when its write fails', 'node-redis', []],
   ['needs its cache for a write', 'ioredis', []],
   ['retries a write that adds', 'node-redis', ['requestLost']],
+  ['hides a failed write', 'ioredis', []],
 ];
 
 const CASES = (

@@ -17,6 +17,8 @@ interface Traits extends Partial<Pick<ServicePlan, 'hasTimeout' | 'resends' | 'l
   /** Whether the write is a script that does nothing when it runs again for the same request. */
   readonly isIdempotent?: boolean;
   readonly worker?: Omit<Worker, 'key'>;
+  /** Whether the request gives that worker a job before its own write, whatever the seed. */
+  readonly feeds?: boolean;
 }
 
 interface Defect {
@@ -90,6 +92,18 @@ const DEFECTS = {
     exposedBy: ['requestLost', 'full'],
     bug: { write: { onError: 'ignore' } },
   },
+  'hides a failed write after it has published': {
+    verdict: 'unwritten',
+    exposedBy: ['requestLost', 'full'],
+    bug: { worker: { kind: 'subscriber', onError: 'restart' }, feeds: true, write: { onError: 'ignore' } },
+    remedy: { worker: { kind: 'subscriber', onError: 'restart' }, feeds: true },
+  },
+  'hides a failed write after it has queued a job': {
+    verdict: 'unwritten',
+    exposedBy: ['requestLost'],
+    bug: { worker: { kind: 'consumer', onError: 'restart' }, feeds: true, write: { onError: 'ignore' } },
+    remedy: { worker: { kind: 'consumer', onError: 'restart' }, feeds: true },
+  },
 } as const satisfies Record<string, Defect>;
 
 export type DefectName = keyof typeof DEFECTS;
@@ -159,7 +173,7 @@ const serviceOf = (defect: Defect, around: Surroundings, traits: Traits, library
   const workers: Worker[] = around.kinds.map((kind) => ({ kind, key: `side:${kind}`, onError: 'restart' }));
   if (traits.worker) workers.push({ ...traits.worker, key: 'jobs' });
   // A retried feed would add twice, also in a remedy.
-  const fed = around.feeds && !resends ? workers.findLast(({ kind }) => FEEDS[kind]) : undefined;
+  const fed = (traits.feeds ?? around.feeds) && !resends ? workers.findLast(({ kind }) => FEEDS[kind]) : undefined;
   const earlier = [around.read, fed && [FEEDS[fed.kind] ?? '', fed.key, '<id>']].filter((words) => !!words);
   // The first step meets an outage, so it needs the loop too.
   const onEarlierError = traits.write?.onError === 'retry' ? 'retry' : onError;
