@@ -52,6 +52,29 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
     expect([report.notJudged, ...Object.values(resultsOf(report))]).toEqual([[], 'passed', 'passed']);
   });
 
+  const SUBSCRIBER = "const own = connect({ retryStrategy: null }); await own.subscribe('news');";
+
+  test.for([
+    ['while the sweep learns', 2],
+    ['just before the fault', 6],
+  ] as const)('a subscriber that has ended once %s is not overlooked', async ([, count], { onTestFinished }) => {
+    // After the sixth request, the sweep watches the idle service for over two seconds.
+    const end = count === 2 ? 'own.disconnect()' : 'setTimeout(() => own.disconnect(), 1300)';
+    const handler = `await redis.incr('a'); if (readFileSync('requests', 'utf8').split('\\n').length === ${count + 1}) ${end};`;
+    const { sweep, lines } = sweptFolder(onTestFinished, handler, SUBSCRIBER);
+    const { failures } = reportOf(await sweep(['--only', 'emptied', '--recover', '1s', '--json']));
+    expect(failures).toMatchObject([
+      { isSteady: true, message: expect.stringContaining('subscription did not return') },
+    ]);
+    expect(lines('starts')).toHaveLength(3);
+  });
+
+  test('a subscriber that always ends without a fault is named', async ({ onTestFinished }) => {
+    const handler = "await redis.incr('a'); if (globalThis.isWarm) own.disconnect(); globalThis.isWarm = true;";
+    const { notJudged } = reportOf(await sweptFolder(onTestFinished, handler, SUBSCRIBER).sweep(LOST));
+    expect(notJudged).toEqual([expect.stringContaining('ends even without a fault')]);
+  });
+
   test('a large data set gets one process by default', async ({ onTestFinished }) => {
     const fill = 'await redis.mset(Array.from({ length: 2001 }, (_, index) => [index, 1]).flat());';
     const { begin, lines } = sweptFolder(onTestFinished, "await redis.incr('a');", fill);

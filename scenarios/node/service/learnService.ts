@@ -9,16 +9,19 @@ import { OutageSteps } from '../sweep/outageSteps.ts';
 import { OUTAGE_NAMES } from '../sweep/outages.ts';
 import type { UsualRecovery } from '../sweep/recoveryCheck.ts';
 import { baselineRemarks } from '../sweep/recoveryText.ts';
-import type { Remark } from '../sweep/remarks.ts';
-import { Round, isOutage } from '../sweep/round.ts';
+import { type Remark, notJudged } from '../sweep/remarks.ts';
+import { type AimedFault, Round, isOutage } from '../sweep/round.ts';
 import { type PlannedFault, type SweepFault, type Trial, planSweep } from '../sweep/sweepPlan.ts';
 import { lengthText, unjudgedRefusals, untriedKinds, untriedRepeats } from '../sweep/sweepText.ts';
 import { Activity, type Exchange, errorKindsIn } from './activity.ts';
 import type { RealClock } from './realClock.ts';
 import { recoveryCheckOf } from './serviceRecovery.ts';
-import { FOLLOWING_MS, UNSENT, type UsualStart, prepareRound, startTestbed } from './serviceStart.ts';
+import { UNSENT, type UsualStart, prepareRound, startTestbed } from './serviceStart.ts';
 import type { Testbed } from './testbed.ts';
-import { type PlainRound, UNAWAITED_MS, UsualRequest, isLate } from './usualRequest.ts';
+import { FOLLOWING_MS, type PlainRound, UNAWAITED_MS, UsualRequest, isLate } from './usualRequest.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { SERVICE_MACHINE } from './serviceOptions.ts';
+import { ListenerCounts, type Listeners } from '../sweep/listeners.ts';
 
 /** A fault with a name that is the same in each sweep of the service. */
 export interface NamedTrial {
@@ -31,6 +34,8 @@ export interface UsualService {
   readonly start: UsualStart;
   readonly request: UsualRequest;
   readonly recovery: UsualRecovery;
+  /** The most listeners that it has had without a fault. */
+  readonly listeners: ListenerCounts;
   /** The last round without a fault. */
   readonly round: Round;
   readonly trials: readonly NamedTrial[];
@@ -39,13 +44,19 @@ export interface UsualService {
 
 const SERVICE_FAULTS: readonly SweepFault[] = [...LIVE_FAULTS, ...OUTAGE_NAMES];
 const PLAIN_ROUNDS = 3;
+const HELD_MS = 200;
 const ANSWER_MS_MAX = 120_000;
 
 type LearnedRound = PlainRound & { readonly round: Round };
 
-const plainRound = async (testbed: Testbed, clock: RealClock, followingMs: number): Promise<LearnedRound> => {
+const plainRound = async (
+  testbed: Testbed,
+  clock: RealClock,
+  followingMs: number,
+  delay: AimedFault | null = null,
+): Promise<LearnedRound> => {
   await prepareRound(testbed, clock);
-  const [round, activity] = [new Round(testbed.live.run, null), new Activity(testbed.world)];
+  const [round, activity] = [new Round(testbed.live.run, delay), new Activity(testbed.world)];
   const answer = await testbed.call(testbed.options.request, clock, ANSWER_MS_MAX);
   const answeredMicros = testbed.world.kernel.now;
   await clock.sleep(followingMs);
@@ -62,6 +73,22 @@ const plainRounds = async (testbed: Testbed, clock: RealClock): Promise<readonly
   while (rounds.length < PLAIN_ROUNDS && rounds.every(({ answer }) => answer.got === 'result'))
     rounds.push(await plainRound(testbed, clock, isBusy ? FOLLOWING_MS : UNAWAITED_MS));
   return rounds;
+};
+
+/** Holds each doubtful write in a round of its own. It is the request's if the answer waits for its reply. */
+const awaitedWrites = async (testbed: Testbed, clock: RealClock, usual: UsualRequest): Promise<readonly Exchange[]> => {
+  const [awaited, forMs] = [[] as Exchange[], Math.ceil(HELD_MS + 2 * usual.tookMs)];
+  for (const write of usual.doubtful) {
+    if (testbed.data === null) break;
+    const pattern = usual.patterns.ofPassage(write.passage);
+    const nth = usual.own.filter(({ passage }) => usual.patterns.ofPassage(passage) === pattern).indexOf(write) + 1;
+    const delay = { fault: 'delayed', pattern, nth, forMs, machine: SERVICE_MACHINE } as const;
+    const { round, answeredMicros } = await plainRound(testbed, clock, forMs + UNAWAITED_MS, delay);
+    // A fault that is still armed must not meet a later round.
+    if (round.isUnhit) testbed.data = null;
+    else if (answeredMicros >= ((round.step?.atMs ?? 0) + forMs) * MICROS_PER_MS) awaited.push(write);
+  }
+  return awaited;
 };
 
 const nameOf = (trial: Trial): string => {
@@ -113,7 +140,7 @@ const learnRecovery = async (
   rounds: readonly PlainRound[],
 ): Promise<{ readonly recovery: UsualRecovery; readonly idle: readonly Exchange[] }> => {
   const calls = new LaterCalls(new OutageSteps(testbed.live.run, clock));
-  const first = new UsualRequest(testbed.world, rounds, [], FOLLOWING_MS);
+  const first = new UsualRequest(testbed.world, rounds, []);
   let idle = new Activity(testbed.world);
   const follow = async (): Promise<void> => {
     await clock.sleep(first.followingMs);
@@ -126,10 +153,18 @@ const learnRecovery = async (
   return { recovery, idle: idle.exchanges };
 };
 
+const countOf = (listeners: readonly Listeners[]): number => listeners.flatMap(({ names }) => names).length;
+
 /** Starts the service, and learns from it. Rejects with `ConfigError` if it cannot be swept. */
-export const learnService = async (testbed: Testbed, keepsFirstRequest = false): Promise<UsualService> => {
+export const learnService = async (
+  testbed: Testbed,
+  keepsFirstRequest = false,
+  isFirst = true,
+): Promise<UsualService> => {
   const start = await startTestbed(testbed, null, keepsFirstRequest);
   const learned = await testbed.during(Infinity, async (clock) => {
+    const listeners = new ListenerCounts(testbed.world);
+    const atFirst = listeners.all;
     const rounds = await plainRounds(testbed, clock);
     const last = rounds.at(-1) as LearnedRound;
     testbed.checkCommands();
@@ -140,13 +175,19 @@ export const learnService = async (testbed: Testbed, keepsFirstRequest = false):
         said`the request worked, and then failed with ${last.answer.status} without a fault; if it works only once, reset its state with --set-up and --set-up-each-round`,
         last.answer,
       );
-    return { rounds, last, ...(await learnRecovery(testbed, clock, rounds)) };
+    const { recovery, idle } = await learnRecovery(testbed, clock, rounds);
+    await clock.until(() => (listeners.look(), countOf(listeners.all) >= countOf(recovery.listeners)), FOLLOWING_MS);
+    const hasLostListener = countOf(atFirst) > countOf(recovery.listeners);
+    const awaited = await awaitedWrites(testbed, clock, new UsualRequest(testbed.world, rounds, idle));
+    return { rounds, last, recovery, idle, awaited, listeners, hasLostListener };
   });
-  if (learned === 'unrestorable') return learnService(testbed, true);
+  if (learned === 'unrestorable') return learnService(testbed, true, isFirst);
   if (learned === null)
     throw testbed.problem(said`the service ended with ${testbed.service?.ending ?? ''} before the first fault`);
-  const { rounds, last, recovery, idle } = learned;
-  const request = new UsualRequest(testbed.world, rounds, idle, FOLLOWING_MS);
+  const { rounds, last, recovery, idle, awaited, listeners, hasLostListener } = learned;
+  // A stall of the machine can make a listener time out.
+  if (hasLostListener && isFirst) return learnService(testbed, keepsFirstRequest, false);
+  const request = new UsualRequest(testbed.world, rounds, idle, awaited);
   if (request.own.length === 0)
     throw testbed.problem(
       idle.length > 0
@@ -155,5 +196,14 @@ export const learnService = async (testbed: Testbed, keepsFirstRequest = false):
     );
   const { trials, remarks } = planTrials(last.round, request);
   const unjudged = baselineRemarks(recovery, { redact: testbed.redact, ofMachine: () => '' });
-  return { start, request, recovery, round: last.round, trials, remarks: [...remarks, ...unjudged] };
+  const lost = hasLostListener ? [notJudged('a subscription or blocking consumer that ends even without a fault')] : [];
+  return {
+    start,
+    request,
+    recovery,
+    listeners,
+    round: last.round,
+    trials,
+    remarks: [...remarks, ...unjudged, ...lost],
+  };
 };

@@ -4,8 +4,9 @@ import { NO_LATER_WORK } from '../sweep/laterWork.ts';
 import { RecoveryCheck } from '../sweep/recoveryCheck.ts';
 import { Activity } from './activity.ts';
 import type { RealClock } from './realClock.ts';
-import { FOLLOWING_MS, setUpOnce } from './serviceStart.ts';
+import { setUpOnce } from './serviceStart.ts';
 import type { Testbed } from './testbed.ts';
+import { FOLLOWING_MS } from './usualRequest.ts';
 
 /** The time between the starts of the attempts, as shares of the whole. */
 const GAP_SHARES: readonly number[] = [0.01, 0.02, 0.04, 0.08, 0.15, 0.2, 0.25, 0.24, 0.01];

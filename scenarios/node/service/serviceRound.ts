@@ -28,6 +28,7 @@ import type { Testbed } from './testbed.ts';
 import { UNAWAITED_MS, type WriteFindings } from './usualRequest.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { CALLER_MACHINE } from './serviceOptions.ts';
+import { ListenerCounts } from '../sweep/listeners.ts';
 
 /**
  * The ways in which a service can fail:
@@ -127,7 +128,8 @@ export class ServiceRound {
     const [testbed, trial, { request }] = [this.#testbed, this.#trial, this.#usual];
     this.#note('The round begins: the data is restored');
     await prepareRound(testbed, clock);
-    await clock.sleep(0);
+    if (!(await this.#awaitListeners(clock)))
+      return void (this.whyVoid = 'a listener of the service was missing before it');
     const round = new Round(testbed.live.run, trial);
     const seen = (this.seen = { round, activity: new Activity(testbed.world) });
     if (trial.fault === 'downAtStart') {
@@ -149,6 +151,12 @@ export class ServiceRound {
     await this.#judgeWrites(clock, round, seen.activity);
     seen.activity.stop();
     await this.#checkRecovery(clock, round, overMs);
+  }
+
+  /** A fault cannot take away a subscriber or consumer that is not there. */
+  async #awaitListeners(clock: RealClock): Promise<boolean> {
+    const [{ recovery, listeners }, present] = [this.#usual, new ListenerCounts(this.#testbed.world)];
+    return clock.until(() => (present.look(), present.lost(recovery.listeners, listeners).length === 0), QUEUED_MS_MAX);
   }
 
   /** When a second request follows the first: to meet a client that has noticed the outage, or a server that loads. */
@@ -243,7 +251,7 @@ export class ServiceRound {
     const check = recoveryCheckOf(testbed, clock, calls, request.tookMs, follow);
     const recovery = await check.check(
       usual,
-      { listeners: round.listeners, hasBegun: () => true },
+      { listeners: this.#usual.listeners, hasBegun: () => true },
       trial.fault === 'emptied',
     );
     const wording = { redact: testbed.redact, ofMachine: () => '' };

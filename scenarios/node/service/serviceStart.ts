@@ -13,7 +13,7 @@ import type { ServiceAnswer } from './serviceCall.ts';
 import { PORT_MARK, usesPort } from './serviceOptions.ts';
 import { isListening } from './servicePorts.ts';
 import type { Testbed } from './testbed.ts';
-import type { UsualRequest } from './usualRequest.ts';
+import { FOLLOWING_MS, type UsualRequest } from './usualRequest.ts';
 
 /** What the first start has shown, so that the later ones need not wait blindly. */
 export interface UsualStart {
@@ -28,8 +28,6 @@ export interface UsualStart {
   readonly keepsFirstRequest: boolean;
 }
 
-/** The commands that follow a request within this time belong to it. It outlasts a worker's poll of one second. */
-export const FOLLOWING_MS = 1200;
 export const START_MS_MAX = 120_000;
 /** A service that need not have a port gets this long before the first call. */
 const PORTLESS_MS = 2000;

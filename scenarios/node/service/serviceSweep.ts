@@ -168,10 +168,10 @@ export class ServiceSweep {
     return { name, trial, failures, whyUntried, row, remarks };
   }
 
-  /** Repeats a round that has failed, or whose command has not come, on a service that has just started. */
+  /** Repeats a round that has failed, or has shown nothing, on a service that has just started. */
   async #try(testbed: Testbed, usual: UsualService, named: NamedTrial): Promise<TrialResult> {
     let first = await this.#play(testbed, usual, named);
-    if (first.whyUntried !== null && !isOutage(named.trial)) first = await this.#play(testbed, usual, named);
+    if (first.whyUntried !== null) first = await this.#play(testbed, usual, named);
     if (first.failures.every(({ result }) => result === 'accepted')) return first;
     testbed.data = null;
     const second = await this.#play(testbed, usual, named);

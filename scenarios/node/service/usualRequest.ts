@@ -12,6 +12,7 @@ import type { Activity, Exchange } from './activity.ts';
 import { adds, isOwed, writesOf } from './executedWrites.ts';
 import { KeyPatterns } from './keyPatterns.ts';
 import type { ServiceAnswer } from './serviceCall.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 
 /** A round without a fault. */
 export interface PlainRound {
@@ -38,6 +39,8 @@ interface UsualWrite {
   readonly owed: number;
 }
 
+/** The commands that follow a request within this time belong to it. It outlasts a worker's poll of one second. */
+export const FOLLOWING_MS = 1200;
 /** A command that is not awaited may arrive this long after the answer. */
 export const UNAWAITED_MS = 100;
 
@@ -58,13 +61,21 @@ export class UsualRequest {
   readonly followingMs: number;
   /** The exchanges of the last round that every request has. */
   readonly own: readonly Exchange[];
+  /** Its writes that follow a delivery to a worker, but not the answer. They may be the worker's, or the request's. */
+  readonly doubtful: readonly Exchange[];
   readonly remarks: readonly Remark[];
   readonly #idleShapes: ReadonlySet<string>;
   readonly #polled: ReadonlySet<string>;
   readonly #shapes: ReadonlySet<string>;
   readonly #writes = new Map<string, UsualWrite>();
 
-  constructor(world: World, rounds: readonly PlainRound[], idle: readonly Exchange[], followingMs: number) {
+  /** `awaited` has those of an earlier instance's `doubtful` that the answer has waited for. */
+  constructor(
+    world: World,
+    rounds: readonly PlainRound[],
+    idle: readonly Exchange[],
+    awaited: readonly Exchange[] = [],
+  ) {
     const subjectsOf = (one: Exchange): readonly Subject[] => [...one.passage.subjects, ...writesOf(world, one)];
     const last = rounds.at(-1) as PlainRound;
     this.patterns = new KeyPatterns(rounds.map(({ exchanges }) => exchanges.flatMap(subjectsOf)));
@@ -80,8 +91,14 @@ export class UsualRequest {
     const hasWorker = rounds.some((round) =>
       this.#ownIn(round.exchanges).some((one) => this.#isDelivery(one) || isLate(one, round)),
     );
-    this.followingMs = hasWorker ? followingMs : UNAWAITED_MS;
-    this.#learnWrites(world, rounds);
+    this.followingMs = hasWorker ? FOLLOWING_MS : UNAWAITED_MS;
+    this.#learnWrites(world, rounds, new Set(awaited.map((one) => this.#shapeOf(one))));
+    const handedOver = this.#handedOverMicros(last);
+    const doubtful = this.own.filter(
+      (one) =>
+        one.atMicros >= handedOver && !this.#isDelivery(one) && !isLate(one, last) && writesOf(world, one).length > 0,
+    );
+    this.doubtful = groupBy(doubtful, (one) => this.#shapeOf(one)).map(([first]) => first);
     const own = new Set(this.own.map(({ passage }) => this.patterns.ofPassage(passage)));
     const names = (exchanges: readonly Exchange[]): readonly string[] =>
       exchanges.map(({ passage }) => this.patterns.ofPassage(passage)).filter((pattern) => !own.has(pattern));
@@ -132,14 +149,13 @@ export class UsualRequest {
     };
   }
 
-  #learnWrites(world: World, rounds: readonly PlainRound[]): void {
+  #learnWrites(world: World, rounds: readonly PlainRound[], awaited: ReadonlySet<string>): void {
     const byRound = rounds.map((round) => {
       const own = this.#ownIn(round.exchanges);
-      // What follows a delivery may be the worker's, even if it comes before the answer.
-      const handedOver = Math.min(...own.filter((one) => this.#isDelivery(one)).map(({ atMicros }) => atMicros));
-      const writes = own.flatMap((one) =>
-        writesOf(world, one).map((write) => ({ write, isDirect: one.atMicros < handedOver && !isLate(one, round) })),
-      );
+      const handedOver = this.#handedOverMicros(round);
+      const isDirect = (one: Exchange): boolean =>
+        awaited.has(this.#shapeOf(one)) || (one.atMicros < handedOver && !isLate(one, round));
+      const writes = own.flatMap((one) => writesOf(world, one).map((write) => ({ write, isDirect: isDirect(one) })));
       const all = writes.map(({ write }) => write);
       return Map.groupBy(
         writes.map((one) => ({ ...one, isOwed: isOwed(one.write, all) })),
@@ -157,6 +173,10 @@ export class UsualRequest {
         owed: leastOf((one) => one.isOwed),
       });
     }
+  }
+
+  #handedOverMicros({ exchanges }: PlainRound): number {
+    return Math.min(...this.#ownIn(exchanges).flatMap((one) => (this.#isDelivery(one) ? one.atMicros : [])));
   }
 
   #ownIn(exchanges: readonly Exchange[]): readonly Exchange[] {
