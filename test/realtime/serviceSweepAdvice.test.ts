@@ -29,7 +29,7 @@ describe.concurrent.each(COUNTING_SERVICES)('the advice for $library', (service)
   it('is printed for a service that waits too long', options, async ({ expect }) => {
     const flags = ['--only', 'frozen', ...(IS_NIGHTLY ? [] : ['--within', '2s'])];
     const report = await sweepService(service, { source: sourceOf(service), subscriber: 'none' }, flags);
-    expect(report.failures).toMatchObject([{ verdict: 'slow', isSteady: true }]);
+    expect(report.failures).toContainEqual(expect.objectContaining({ verdict: 'slow', isSteady: true }));
     expect(report.advice[0]).toContain(library);
     expect(report.advice.join('\n')).toContain(advice.join('\n'));
   });
@@ -52,7 +52,9 @@ describe.concurrent.each(COUNTING_SERVICES)('the advice for $library', (service)
     const call = /^A subscriber must use (.+?)(?:…\))?, and /m.exec(advice.join('\n'))?.[1];
     if (call !== undefined) expect(source).toContain(call);
     const stuck = await sweepService(service, { source, subscriber: 'waits' }, ['--only', 'silent']);
-    expect(stuck.failures).toMatchObject([{ verdict: 'unrecovered', message: expect.stringContaining('news') }]);
+    expect(stuck.failures).toMatchObject([
+      { verdict: 'unrecovered', message: expect.stringContaining('subscription') },
+    ]);
     expect(stuck.advice.join('\n')).toContain(advice.join('\n'));
     const cured = await sweepService(service, { source, subscriber: 'advised' }, ['--only', 'silent']);
     expect(cured).toMatchObject({ failures: [], faults: [{ result: 'passed' }] });

@@ -6,7 +6,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempDisposableSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import type { SweepReport } from '../../scenarios/cli/documents/sweepDocument.ts';
@@ -20,8 +20,7 @@ export type Subscriber = 'none' | 'waits' | 'advised';
 
 export interface CountingService {
   readonly library: string;
-  /** Its path in `services`. */
-  readonly file: string;
+  readonly file: URL;
   /** A command that succeeds if the language and the library are installed. */
   readonly probe: Words;
   /** The commands that lint and build it, in its folder. */
@@ -34,7 +33,7 @@ const CLASS_PATH = ['.', 'target/dependency/*'].join(delimiter);
 
 const inJava = (library: string): CountingService => ({
   library,
-  file: `java/${library}Counter.java`,
+  file: new URL(`${library}Counter.java`, new URL('./services/java/', import.meta.url)),
   probe: ['mvn', '--version'],
   steps: [
     ['mvn', '-B', '-q', 'dependency:copy-dependencies'],
@@ -43,39 +42,39 @@ const inJava = (library: string): CountingService => ({
   command: (subscriber) => ['java', '-XX:TieredStopAtLevel=1', '-cp', CLASS_PATH, `${library}Counter`, subscriber],
 });
 
-const inNode = (library: string, file: string): CountingService => ({
+const inNode = (library: string, file: URL): CountingService => ({
   library,
-  file: `node/${file}`,
+  file,
   probe: [process.execPath, '--version'],
   steps: [],
-  command: (subscriber) => [process.execPath, file, subscriber, library],
+  command: (subscriber) => [process.execPath, basename(file.pathname), subscriber, library],
 });
 
 export const COUNTING_SERVICES: readonly CountingService[] = [
   {
     library: 'redis-py',
-    file: 'python/counter.py',
+    file: new URL('./services/python/counter.py', import.meta.url),
     probe: [PYTHON, '-c', 'import redis'],
     steps: [],
     command: (subscriber) => [PYTHON, 'counter.py', subscriber],
   },
   {
     library: 'redis-rb',
-    file: 'ruby/counter.rb',
+    file: new URL('./services/ruby/counter.rb', import.meta.url),
     probe: ['ruby', '-rredis', '-rwebrick', '-e', ''],
     steps: [['ruby', '-wc', 'counter.rb']],
     command: (subscriber) => ['ruby', 'counter.rb', subscriber],
   },
   {
     library: 'phpredis',
-    file: 'php/counter.php',
+    file: new URL('./services/php/counter.php', import.meta.url),
     probe: ['php', '--ri', 'redis'],
     steps: [['php', '-l', 'counter.php']],
     command: (subscriber) => ['sh', '-c', `php counter.php ${subscriber} & exec php -S 127.0.0.1:{port} counter.php`],
   },
   {
     library: 'go-redis',
-    file: 'go/counter.go',
+    file: new URL('./services/go/counter.go', import.meta.url),
     probe: ['go', 'version'],
     steps: [
       ['gofmt', '-d', '.'],
@@ -86,17 +85,15 @@ export const COUNTING_SERVICES: readonly CountingService[] = [
   },
   inJava('Jedis'),
   inJava('Lettuce'),
-  inNode('ioredis', 'ioredis.mjs'),
-  inNode('iovalkey', 'ioredis.mjs'),
-  inNode('node-redis', 'nodeRedis.mjs'),
+  inNode('ioredis', new URL('./services/node/ioredis.mjs', import.meta.url)),
+  inNode('iovalkey', new URL('./services/node/ioredis.mjs', import.meta.url)),
+  inNode('node-redis', new URL('./services/node/nodeRedis.mjs', import.meta.url)),
 ];
 
 export const isInstalled = ({ probe: [program, ...words] }: CountingService): boolean =>
   spawnSync(program, words).status === 0;
 
-const pathOf = ({ file }: CountingService): string => join(packageRoot(), 'test/support/services', file);
-
-export const sourceOf = (service: CountingService): string => readFileSync(pathOf(service), 'utf8');
+export const sourceOf = ({ file }: CountingService): string => readFileSync(file, 'utf8');
 
 /** Returns the service's source with this code in place of its own client. */
 export const withClient = (service: CountingService, code: readonly string[]): string =>
@@ -116,9 +113,9 @@ export const sweepService = async (
   flags: readonly string[],
 ): Promise<SweepReport> => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-service-'));
-  const cwd = join(folder.path, dirname(service.file));
-  cpSync(dirname(pathOf(service)), cwd, { recursive: true });
-  writeFileSync(join(folder.path, service.file), source);
+  const cwd = join(folder.path, 'service');
+  cpSync(new URL('.', service.file), cwd, { recursive: true });
+  writeFileSync(join(cwd, basename(service.file.pathname)), source);
   symlinkSync(join(packageRoot(), 'node_modules'), join(folder.path, 'node_modules'));
   for (const [program, ...words] of service.steps) await promisify(execFile)(program, words, { cwd });
   const words = ['sweep', 'managed', '--url', 'http://127.0.0.1:{port}/', '--json', '--jobs', '2', ...flags];

@@ -15,7 +15,7 @@ import {
 interface Library {
   /** Its value of CLIENT SETINFO LIB-NAME, apart from case and a wrapper's suffix. */
   readonly name: string;
-  /** The programs and files of a command that suggest this library, if no client announces a name. */
+  /** For a library that may announce no name: the programs and files of a command that suggest it. */
   readonly suggestedBy?: RegExp;
   readonly code: readonly string[];
   /** What the code costs, and what it does not cover. */
@@ -129,7 +129,7 @@ const LIBRARIES: readonly Library[] = [
     notes: [NO_RETRY, BLOCKING, subscriberNote('setOption(Redis::OPT_READ_TIMEOUT, 5)')],
   },
   ioredis('ioredis'),
-  ioredis('iovalkey'),
+  { ...ioredis('iovalkey'), suggestedBy: /^(?:node|npm|npx|pnpm|yarn|tsx|.+\.[cm]?[jt]s)$/ },
   nodeRedis(),
 ];
 
@@ -139,9 +139,10 @@ const GENERAL: readonly string[] = [
   'After a timeout, the client must close the connection. A subscriber needs a timeout too, and must subscribe again.',
 ];
 
-/** A wrapper adds its own name in parentheses, as in `redis-py(django-redis_v5)`. */
+/** A wrapper adds its own name in parentheses, as in `redis-py(django-redis_v5)`. redis-rb 6 wraps redis-client. */
 const isAnnouncedAs = ({ name }: Library, announced: string): boolean =>
-  announced.split('(', 1)[0]?.toLowerCase() === name.toLowerCase();
+  (announced.startsWith('redis-client(redis-rb_v') ? 'redis-rb' : announced.split('(', 1)[0]?.toLowerCase()) ===
+  name.toLowerCase();
 
 /** The command may be a shell with a whole line as one argument. */
 const suggestedLibrary = (command: readonly string[]): Library | undefined =>

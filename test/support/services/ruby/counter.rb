@@ -14,7 +14,7 @@ def subscribe(redis, subscriber)
   else
     redis.subscribe_with_timeout(5, 'news') {}
   end
-rescue Redis::BaseError
+rescue StandardError # redis-rb 6 can also raise the errors of redis-client here.
   sleep 0.1
 ensure
   redis.close

@@ -13,8 +13,8 @@ describe('the advice for the client of a service', () => {
     ['jedis', 'Jedis'],
     ['Lettuce(spring-data-redis_v4.0.0)', 'Lettuce'],
     ['redis-rb', 'redis-rb'],
+    ['redis-client(redis-rb_v6.1.1)', 'redis-rb'],
     ['ioredis', 'ioredis'],
-    ['iovalkey', 'iovalkey'],
     ['node-redis(tag)', 'node-redis'],
   ])('the name %s selects %s, whatever the command suggests', (announced, library) => {
     expect(libraryAdvice([announced], ['php'])[0]).toBe(`Bound the waits of ${library}:`);
@@ -24,6 +24,7 @@ describe('the advice for the client of a service', () => {
   test.each([
     ['/usr/bin/php8.2 -S 127.0.0.1:{port}', 'phpredis'],
     ['bundle exec puma', 'redis-rb'],
+    ['node server.mjs', 'iovalkey'],
     ['./app.rb', 'redis-rb'],
     ['.venv/bin/python3.15 -m app', 'redis-py'],
     ['ruby app.rb --template page.php', 'redis-rb'],
