@@ -76,7 +76,7 @@ export interface SweepReport {
     /** Whether a fault that the entry covers was tried. */
     readonly isTried: boolean;
   })[];
-  /** The options that bound the waits of the client library, if it was slow or stuck. */
+  /** The options that bound the waits and retries of the client library, if it was slow or stuck, or wrote twice. */
   readonly advice: readonly string[];
   /** What the sweep has left out. */
   readonly notTried: readonly string[];

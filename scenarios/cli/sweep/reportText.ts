@@ -19,6 +19,16 @@ const HINTS: Readonly<Partial<Record<SweepFailure['verdict'], string>>> = {
   unrecovered: 'If the service only needs longer, as behind a circuit breaker, raise --recover.',
 };
 
+/** Time cures none of these errors. */
+const LASTING_HINTS: Readonly<Record<string, string>> = {
+  READONLY: 'The client has kept its connection to the former primary. Close its connections when it gets READONLY.',
+  NOSCRIPT: 'The servers have lost the script. Send its source again when EVALSHA gets NOSCRIPT.',
+  NOGROUP: 'The servers have lost the consumer group. Create it again when a command gets NOGROUP.',
+};
+
+const hintFor = ({ verdict, message }: SweepFailure): string | undefined =>
+  Object.entries(LASTING_HINTS).find(([code]) => message.includes(`got ${code} `))?.[1] ?? HINTS[verdict];
+
 const rows = (label: string, texts: readonly string[]): readonly string[] =>
   texts.map((text, index) => `${(index === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH)} ${text}`);
 
@@ -29,7 +39,7 @@ const namesText = (names: readonly string[]): string =>
 
 const failureLines = (failure: SweepFailure, request: string): readonly string[] => {
   const { faults, story, answer, recording, whyUnsaved, verdict } = failure;
-  const [[first = '', ...others], hint] = [faults, HINTS[verdict]];
+  const [[first = '', ...others], hint] = [faults, hintFor(failure)];
   return [
     ...rows('Fault', [first, ...story]),
     ...rows('Request', answer.length === 0 ? [] : [request]),

@@ -117,9 +117,10 @@ export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepR
       };
     });
   const stale = result.stale.map(({ entry, state }) => ({ ...(entry as SweepEntry), isTried: state === 'tried' }));
-  const isStuck = occurrences.some(
+  const needsAdvice = occurrences.some(
     ({ verdict, message, of }) =>
       verdict === 'slow' ||
+      verdict === 'twice' ||
       message.endsWith('did not settle') ||
       (verdict === 'unrecovered' && of.trial.fault === 'silent'),
   );
@@ -127,7 +128,7 @@ export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepR
   return {
     ok: stale.length === 0 && failures.every(({ isSteady }) => !isSteady),
     ...{ request, faults: trials.map(faultOf), outages, failures, accepted: reasons, stale },
-    advice: isStuck ? libraryAdvice(libraries, options.command) : [],
+    advice: needsAdvice ? libraryAdvice(libraries, options.command) : [],
     notTried: textsOf(remarks, 'Not tried').map(redact),
     notJudged: textsOf(remarks, 'Not judged').map(redact),
   };
