@@ -15,6 +15,7 @@ _RECOVERY = "Only an entry whose `error` matches accepts a failed recovery. `rec
 _SLOW = (
     "Bound the client's wait. In redis-py, each retry waits for a whole timeout again, so set all three:\n"
     "  socket_timeout=1, socket_connect_timeout=1, retry=Retry(ConstantBackoff(0.5), 2)\n"
+    "A retry can run a write twice. Unless all commands are safe to repeat, use Retry(NoBackoff(), 0).\n"
     "`within` changes the limit, and `within=math.inf` suits a worker that should wait."
 )
 
