@@ -50,6 +50,17 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
       /no config\n.*exit status 3 before the first fault\n/,
     ],
     ['goes into the background', INCR, ['--', 'sh', '-c', 'sleep 100 &'], /must stay in the foreground/],
+    [
+      'never connects',
+      '',
+      [
+        '--',
+        process.execPath,
+        '-e',
+        "http.createServer((_, out) => out.writeHead(404).end()).listen(process.env.PORT, '127.0.0.1')",
+      ],
+      /has not connected to the simulated deployment; it gets the address as REDIS_HOST, REDIS_PORT, REDIS_URL/,
+    ],
     ['refuses the request', 'return 404;', [], /the request failed with HTTP 404, even without a fault/],
     [
       'has a failing set-up',

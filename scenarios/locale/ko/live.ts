@@ -245,9 +245,11 @@ export const liveKorean: Readonly<Record<string, string>> = {
     '서비스가 {1}초 안에 {0}번 포트를 열지 않았습니다. 포트는 PORT 변수와 명령의 {2} 자리로 전달됩니다',
   '--set-up failed with {0}; it must succeed after each start of the service':
     '--set-up이 실패했습니다({0}). 서비스를 시작할 때마다 성공해야 합니다',
+  'the request failed with {0}, and the service has not connected to the simulated deployment; it gets the address as {1}':
+    '요청이 실패했고({0}), 서비스는 시뮬레이션 배포에 연결한 적이 없습니다. 주소는 {1} 변수로 전달됩니다',
   'the request failed with {0}, even without a fault': '장애가 없는데도 요청이 실패했습니다({0})',
-  'the request sent no command to the simulated deployment, so the service may be using a real Redis; make it read the address from REDIS_URL or the other REDIS_* variables, and choose a request that uses Redis':
-    '요청이 시뮬레이션 배포에 명령을 보내지 않았으므로 서비스가 실제 Redis를 쓰고 있을 수 있습니다. REDIS_URL 등 REDIS_* 변수에서 주소를 읽게 하고, Redis를 쓰는 요청을 고르세요',
+  'the request sent no command to the simulated deployment, so the service may be using a real Redis; make it read the address from {0}, and choose a request that uses Redis':
+    '요청이 시뮬레이션 배포에 명령을 보내지 않았으므로 서비스가 실제 Redis를 쓰고 있을 수 있습니다. {0} 변수에서 주소를 읽게 하고, Redis를 쓰는 요청을 고르세요',
   "--only: this sweep has no fault '{0}'": "--only: 이 스윕에는 '{0}' 장애가 없습니다",
   'The faults of this sweep:': '이 스윕의 장애:',
   'a second process of the service does not work beside the first, so try --jobs 1: {0}':

@@ -16,7 +16,7 @@ import { lengthText, unjudgedRefusals, untriedKinds, untriedRepeats } from '../s
 import { Activity, type Exchange, errorKindsIn } from './activity.ts';
 import type { RealClock } from './realClock.ts';
 import { recoveryCheckOf } from './serviceRecovery.ts';
-import { UNSENT, type UsualStart, prepareRound, startTestbed } from './serviceStart.ts';
+import { unsentText, type UsualStart, prepareRound, startTestbed } from './serviceStart.ts';
 import type { Testbed } from './testbed.ts';
 import { FOLLOWING_MS, type PlainRound, UNAWAITED_MS, UsualRequest, isLate } from './usualRequest.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -191,7 +191,7 @@ export const learnService = async (
   if (request.own.length === 0)
     throw testbed.problem(
       idle.length > 0
-        ? UNSENT()
+        ? unsentText(testbed)
         : said`the requests have no Redis command in common, so there is nothing to inject faults into; turn the service's own cache off, or reset its state with --set-up and --set-up-each-round`,
     );
   const { trials, remarks } = planTrials(last.round, request);

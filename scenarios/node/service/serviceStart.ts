@@ -128,14 +128,21 @@ const warmUp = async (
     return last.isUnsent && mayBeConnecting ? { ...answer, got: 'error' } : answer;
   };
   const answer = await persist(testbed, clock, attempt);
-  if (last.isUnsent) throw testbed.problem(UNSENT());
+  if (last.isUnsent) throw testbed.problem(unsentText(testbed));
   if (answer.got !== 'result')
-    throw testbed.problem(said`the request failed with ${answer.status}, even without a fault`, answer);
+    throw testbed.problem(
+      testbed.connections > 0
+        ? said`the request failed with ${answer.status}, even without a fault`
+        : said`the request failed with ${answer.status}, and the service has not connected to the simulated deployment; it gets the address as ${variableNames(testbed)}`,
+      answer,
+    );
   return { errors: errorKindsIn(last.exchanges), answeredMs: last.answeredMs };
 };
 
-export const UNSENT = (): Said =>
-  said`the request sent no command to the simulated deployment, so the service may be using a real Redis; make it read the address from REDIS_URL or the other REDIS_* variables, and choose a request that uses Redis`;
+const variableNames = ({ live }: Testbed): string => Object.keys(live.clients[0]?.env ?? {}).join(', ');
+
+export const unsentText = (testbed: Testbed): Said =>
+  said`the request sent no command to the simulated deployment, so the service may be using a real Redis; make it read the address from ${variableNames(testbed)}, and choose a request that uses Redis`;
 
 /** Restores the data with which a round begins. */
 export const prepareRound = async (testbed: Testbed, clock: RealClock): Promise<void> => {

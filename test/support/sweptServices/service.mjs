@@ -50,6 +50,8 @@ const openIoredis = ({ reconnects, hasTimeout, resends, leavesReplica }) => {
 
 /** node-redis neither limits the wait for a reply, nor retries, nor leaves a replica. So this wrapper does. */
 const openNodeRedis = ({ reconnects, hasTimeout, resends, leavesReplica }) => {
+  // Without an address, the library would connect to port 6379.
+  if (REDIS_URL === undefined) throw new Error('this service needs REDIS_URL');
   const create = () => {
     const client = library.createClient({ url: REDIS_URL, socket: { reconnectStrategy: reconnects && PAUSE_MS } });
     client.on('error', ignore).connect().catch(ignore);
