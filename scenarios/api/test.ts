@@ -194,7 +194,7 @@ const runSeeds = async (
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   };
   let passedSeed: number | null = null;
-  for (const seed of selection.seeds) {
+  for (const seed of sweeps.seeds()) {
     const result = await sweeps.begin(seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
     ended(result);
@@ -212,7 +212,7 @@ const runSeeds = async (
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
-  sweeps.printPass([...untriedSql(sqlGaps), ...setup.outside.remarks()]);
+  sweeps.pass([...untriedSql(sqlGaps), ...setup.outside.remarks()]);
 };
 
 /**

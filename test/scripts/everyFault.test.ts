@@ -354,7 +354,7 @@ describe('what fails a sweep', () => {
     ],
   ])('%s', async ([, expected, body]) => {
     expect((await failureOf(body, { limitMs: 20_000, shared: ['runs'] })).message).toMatch(expected);
-    expect(printed()).toBe('');
+    expect(printed()).toMatch(/^(?:sim\.everyFault: .* fails: .*\n)*$/);
   });
 
   test('expect.assertions names the fault with which it does not hold', async () => {
@@ -518,14 +518,16 @@ describe('the report', () => {
   });
 
   test.for([
-    ['true', 'sim.everyFault: 6 s\nsim.everyFault: 12 s\n'],
-    ['', ''],
-  ])('progress is shown every few seconds, and only at a terminal (FORCE_TTY=%j)', ([variable, expected]) => {
+    ['true', 3, ['6 s; about 2 min left', '12 s; about 2 min left']],
+    ['', 10, ['30 s; about 6 min left', '60 s; about 6 min left']],
+    ['', 0.8, ['30.4 s; about 3 s left']],
+  ] as const)('progress has the time left (FORCE_TTY=%j, %d s for a run)', ([variable, each, lines]) => {
     vi.stubEnv('FORCE_TTY', variable);
     vi.stubEnv('FORCE_COLOR', '');
-    let seconds = 0;
-    const show = progressPrinter(() => seconds * 1000);
-    while ((seconds += 3) < 15) show(`${seconds} s`);
-    expect(printed()).toBe(expected);
+    let runs = 0;
+    const show = progressPrinter(() => Math.round(runs * each * 1000));
+    for (; printed().split('\n').length <= lines.length; runs++)
+      show(`${Number((runs * each).toFixed(1))} s`, 41 - runs);
+    expect(printed()).toBe(lines.map((line) => `sim.everyFault: ${line}\n`).join(''));
   });
 });

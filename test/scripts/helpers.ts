@@ -63,6 +63,9 @@ export const wholeReportOf = ({ message }: Error): string => {
   return file === undefined ? message : readFileSync(file, 'utf8');
 };
 
+/** A sweep prints these lines only on a slow machine. */
+const PROGRESS = /^sim\.everyFault: seed \d+, \d+ of .* tried.*\n/gm;
+
 /** Captures standard error during each test of the file. Returns a function that returns what was printed. */
 export const capturePrinted = (): (() => string) => {
   let printed = '';
@@ -74,5 +77,5 @@ export const capturePrinted = (): (() => string) => {
       vi.unstubAllEnvs();
     };
   });
-  return () => printed;
+  return () => printed.replace(PROGRESS, '');
 };

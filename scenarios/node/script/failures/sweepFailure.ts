@@ -202,11 +202,11 @@ export const explainSweep = async (
   found: readonly FailureKind[],
   { seed, redact }: ScriptResult,
 ): Promise<Error> => {
-  const [kinds, { tried, excused, elsewhere, shard }, { files }] = [inShownOrder(found), sweeps, setup];
+  const [kinds, { tried, excused, elsewhere, skipped, shard }, { files }] = [inShownOrder(found), sweeps, setup];
   for (const { saved } of kinds)
     if (saved?.file !== undefined && sweeps.outages.length > 0) addOutages(saved.file, sweeps.outages, { redact });
-  // Headings and entries of `accept` must also tell a fault from those of other shards.
-  const all = [...tried, ...elsewhere];
+  // Headings and entries of `accept` must also tell a fault from those that were not tried here.
+  const all = [...tried, ...elsewhere, ...skipped];
   const swept = { all, kinds };
   const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
   const sections = kinds.map((kind, index) => {

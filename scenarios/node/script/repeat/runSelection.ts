@@ -12,6 +12,11 @@ export interface FileSubject extends RunName {
 
 export interface RunSelection {
   readonly seeds: Iterable<number>;
+  readonly seedCount: number;
+  /** Whether `seeds` has this one. */
+  readonly hasSeed: (seed: number) => boolean;
+  /** Whether a sweep ends at its first failure. */
+  readonly bails: boolean;
   /** The number of the one fault of `sim.everyFault` to try. */
   readonly fault: number | undefined;
   /** The shard whose faults are tried. It does not apply if one fault is selected. */
@@ -48,8 +53,13 @@ export const selectRuns = (option: number | readonly number[]): RunSelection => 
   const [first, count] = [seed ?? 1, seeds ?? 1];
   const has = (one: number): boolean => isOwn || (one >= first && one < first + count);
   const own = typeof option === 'number' ? seedsFrom(1, option) : option;
+  const isListed = (one: number): boolean =>
+    typeof option === 'number' ? one >= 1 && one <= option : option.includes(one);
   return {
     seeds: isOwn ? own : seedsFrom(first, count),
+    seedCount: isOwn ? (typeof option === 'number' ? option : option.length) : count,
+    hasSeed: isOwn ? isListed : has,
+    bails: (integerVariable('FAULTLINE_BAIL', 0) ?? 0) > 0,
     fault,
     shard,
     judgesSometimes: (seed === undefined || seeds !== undefined) && fault === undefined,

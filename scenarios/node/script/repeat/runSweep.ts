@@ -32,11 +32,15 @@ import { growthLines } from '../../sweep/growth.ts';
 import { outageLines } from '../../sweep/outageTable.ts';
 import { outageRowOf } from '../everyFault/outageRow.ts';
 import type { OutageRow } from '../../../../sim/model/results/testActions.ts';
+import { FailedFaults } from './failedFaults.ts';
+import { causeOf, foundLine } from './foundFailure.ts';
 
 const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
 const UNDISTURBED = notTried('the handling of errors, since no call of a client failed while the function ran');
+
+const UNJUDGED = { acceptance: 'unlisted', unrecovered: [] } as const;
 
 const shardSentence = (shard: SweepShard | undefined, planned: number, elsewhere: number): string =>
   shard === undefined
@@ -62,7 +66,16 @@ export interface FailureList {
 interface Attempt {
   readonly verdict: 'void' | 'passed' | 'accepted' | 'failed';
   readonly result: ScriptResult;
+  readonly trial: FailedTrial;
 }
+
+/** A fault of a seed, with the value of `FAULTLINE_FAULT` that repeats it. */
+type NumberedTarget = SweepTarget & { readonly number: number };
+
+/** The runs of one fault. An outage that was too early for a connection has a second, after the body. */
+type Attempts = readonly [first: Attempt, late?: Attempt];
+
+const hasFailed = (attempts: Attempts): boolean => attempts.some((one) => one?.verdict === 'failed');
 
 /** The sweeps of one `simulate` call, over all its seeds. */
 export class Sweeps {
@@ -72,6 +85,8 @@ export class Sweeps {
   excused: ReadonlySet<Trial> = new Set();
   /** The faults of the latest seed that belong to other shards. */
   elsewhere: readonly Trial[] = [];
+  /** Those that `FAULTLINE_BAIL` has left out. */
+  skipped: readonly Trial[] = [];
   /** What the callers have got in the outages of the latest seed. */
   outages: readonly OutageRow[] = [];
   readonly shard: SweepShard | undefined;
@@ -79,6 +94,10 @@ export class Sweeps {
   private readonly setup: ScriptSetup;
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
+  private readonly selection: RunSelection;
+  private readonly history: FailedFaults;
+  /** The first fault of each kind of failure, by its cause. */
+  private readonly found: Map<string, Trial> = new Map();
   private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
   /** The number of runs that showed nothing, by their fault and the reason. */
   private readonly voids: Map<
@@ -101,8 +120,11 @@ export class Sweeps {
   private dryRuns: DryRuns | null = null;
   private readonly showProgress = progressPrinter(() => performance.now());
 
-  constructor(setup: ScriptSetup, { fault, shard }: RunSelection) {
+  constructor(setup: ScriptSetup, selection: RunSelection) {
+    const { fault, shard } = selection;
     this.setup = setup;
+    this.selection = selection;
+    this.history = new FailedFaults(setup.runner.name, shard);
     this.only = fault;
     this.shard = shard;
   }
@@ -110,6 +132,14 @@ export class Sweeps {
   /** Whether a fault was left to another shard. A test without a sweep leaves none. */
   get isPartial(): boolean {
     return this.totals.elsewhere > 0;
+  }
+
+  /** The first seed that fails is reported, so the one that has failed last time comes first only with `FAULTLINE_BAIL`. */
+  *seeds(): Generator<number> {
+    const [{ seeds, hasSeed, bails }, { seed: failed }] = [this.selection, this.history];
+    const first = bails && failed !== undefined && hasSeed(failed) ? failed : null;
+    if (first !== null) yield first;
+    for (const seed of seeds) if (seed !== first) yield seed;
   }
 
   /** Returns a seed's run without a fault. The first seed has dry runs, unless only one fault is to be repeated. */
@@ -133,33 +163,30 @@ export class Sweeps {
         `FAULTLINE_FAULT is ${only}, but seed ${seed} of this test has ${counted(targets.length, 'fault')}; run only the test whose report printed it`,
       );
     this.noteUsual(clean);
-    const [tried, excused, outages] = [[] as Trial[], new Set<Trial>(), [] as OutageRow[]];
+    const [tried, excused, outages, skipped] = [[] as Trial[], new Set<Trial>(), [] as OutageRow[], [] as Trial[]];
     const isInShard = (index: number): boolean => shard === undefined || hasFault(shard, seed, index + 1);
     const elsewhere = targets.flatMap(({ fault }, index) => (isInShard(index) ? [] : [fault]));
-    const own = [...targets.entries()].filter(([index]) =>
-      only === undefined ? isInShard(index) : only === index + 1,
+    const own = targets.flatMap((target, index) =>
+      (only === undefined ? isInShard(index) : only === index + 1) ? { ...target, number: index + 1 } : [],
     );
     let hasRejected = false;
-    for (const [done, [index, target]] of own.entries()) {
-      const failures = kinds.size === 0 ? '' : `, ${counted(kinds.size, 'kind')} of failure so far`;
-      this.showProgress(`seed ${seed}, ${done} of ${counted(own.length, 'fault')} tried${failures}`);
-      const attempt = (one: SweepTarget): Promise<Attempt> => this.attempt(seed, one, index + 1, ended, kinds);
-      const { verdict, result } = await attempt(target);
-      if (verdict === 'void') continue;
-      // A second outage in the same run could undo the first.
-      const isTooEarly = verdict !== 'failed' && target.baseline !== null && result.sweep.round?.isTooEarly === true;
-      const late = isTooEarly ? await attempt({ ...target, isLate: true }) : null;
-      const verdicts = [verdict, late?.verdict];
+    for await (const [target, attempts] of this.attemptAll(seed, own, ended)) {
+      if (attempts === null) skipped.push(target.fault);
+      for (const attempt of attempts ?? []) if (attempt !== undefined) await this.record(attempt, kinds);
+      if (attempts === null || attempts[0].verdict === 'void') continue;
+      const [{ verdict, result }, late] = attempts;
       tried.push(target.fault);
       if (isOutage(target.fault))
-        outages.push(outageRowOf(target.fault, late !== null && late.verdict !== 'void' ? late.result : result));
+        outages.push(outageRowOf(target.fault, late !== undefined && late.verdict !== 'void' ? late.result : result));
       const { answer } = result.sweep.afterBody;
       this.isUndisturbed &&= isAway(target.fault) ? answer?.problem?.kind === 'hangs' : result.sweep.isUndisturbed;
       hasRejected ||= result.sweep.outcome?.status === 'rejected';
-      if (verdicts.includes('failed')) continue;
-      if (verdicts.includes('accepted')) excused.add(target.fault);
+      if (hasFailed(attempts)) continue;
+      if ([verdict, late?.verdict].includes('accepted')) excused.add(target.fault);
       else this.countRejection(result);
     }
+    if (only === undefined && kinds.size > 0) this.history.save(seed, [...this.found.values()], skipped);
+    this.skipped = skipped;
     if (tried.length === 0 && elsewhere.length === 0)
       throw new ScenarioError(
         `sim.everyFault: no fault was tried. ${remarkLines([...this.needy, ...this.voidRemarks()]).join(' ')}`,
@@ -188,6 +215,9 @@ export class Sweeps {
       ...untriedTaken(plans),
       ...this.needy,
       ...this.voidRemarks(),
+      ...(this.skipped.length === 0
+        ? []
+        : [notTried(`${counted(this.skipped.length, 'other fault')}, since FAULTLINE_BAIL is set`)]),
     ];
   }
 
@@ -196,8 +226,9 @@ export class Sweeps {
     return [...outageLines(this.outages), ...this.growth];
   }
 
-  /** Prints the result of a test that has passed, if it called `sim.everyFault`, or else only the given remarks. */
-  printPass(others: readonly Remark[]): void {
+  /** Call it when the test has passed. It prints the result of its sweeps, or without any only the given remarks. */
+  pass(others: readonly Remark[]): void {
+    if (this.only === undefined && this.selection.hasSeed(this.history.seed ?? -1)) this.history.forget();
     const { seeds, passed, accepted, rejected, planned, elsewhere } = this.totals;
     if (seeds === 0) return remarkLines(others).forEach((line) => printLine(line, 'simulate'));
     const last = sweptText(this.tried.filter((fault) => !this.excused.has(fault)));
@@ -256,31 +287,64 @@ export class Sweeps {
     this.growth = growthLines(clean.sweep.afterBody.baseline?.growth ?? []).map(clean.redact);
   }
 
-  /** Makes one run with a fault, and passes it to `ended` or to `kinds`. */
+  /**
+   * Yields the runs of each fault in the order of the plan, or null for one that `FAULTLINE_BAIL` leaves out. Those that
+   * have failed last time are made first, and wait for their turn, so that the order changes no report.
+   */
+  private async *attemptAll(
+    seed: number,
+    targets: readonly NumberedTarget[],
+    ended: (result: ScriptResult, fault: number) => void,
+  ): AsyncGenerator<readonly [NumberedTarget, Attempts | null]> {
+    const [{ bails, seedCount }, early] = [this.selection, new Map<NumberedTarget, Attempts | null>()];
+    let done = 0;
+    const attempt = async (target: NumberedTarget): Promise<Attempts | null> => {
+      if (bails && this.found.size > 0) return null;
+      const failures = this.found.size === 0 ? '' : `, ${counted(this.found.size, 'kind')} of failure so far`;
+      // A seed that fails is the last.
+      const seedsLeft = this.found.size === 0 ? seedCount - this.totals.seeds : 1;
+      const line = `seed ${seed}, ${done} of ${counted(targets.length, 'fault')} tried${failures}`;
+      this.showProgress(line, seedsLeft * targets.length - done++);
+      const first = await this.attempt(seed, target, ended);
+      // A second outage in the same run could undo the first.
+      const isTooEarly = target.baseline !== null && first.result.sweep.round?.isTooEarly === true;
+      if (!isTooEarly || first.verdict === 'void' || first.verdict === 'failed') return [first];
+      return [first, await this.attempt(seed, { ...target, isLate: true }, ended)];
+    };
+    for (const target of this.history.among(targets, ({ fault }) => fault)) early.set(target, await attempt(target));
+    for (const target of targets) {
+      yield [target, early.get(target) ?? (await attempt(target))];
+      early.delete(target);
+    }
+  }
+
+  /** Makes one run with a fault. It passes the run to `ended`, or else prints its failure if that is of a new kind. */
   private async attempt(
     seed: number,
-    target: SweepTarget,
-    number: number,
+    target: NumberedTarget,
     ended: (result: ScriptResult, fault: number) => void,
-    kinds: FailureList,
   ): Promise<Attempt> {
     const result = await runScript(this.setup, seed, { faults: null, target, isShown: this.only !== undefined });
+    const isVoid = result.sweep.whyVoid !== null;
+    const trial = { ...target, ...(isVoid ? UNJUDGED : this.judge(target, result)) };
+    if (!isVoid && result.failure !== null && trial.acceptance !== 'accepted') {
+      const cause = causeOf(result);
+      if (!this.found.has(cause) && this.only === undefined) printLine(foundLine(result, target.fault, target.number));
+      this.found.getOrInsert(cause, target.fault);
+      return { verdict: 'failed', result, trial };
+    }
+    ended(result, target.number);
+    return { verdict: isVoid ? 'void' : result.failure === null ? 'passed' : 'accepted', result, trial };
+  }
+
+  /** Takes from a run what the report needs. */
+  private async record({ verdict, result, trial }: Attempt, kinds: FailureList): Promise<void> {
     const { failure, hasBodyEnded, sweep } = result;
-    if (sweep.whyVoid !== null) {
-      this.countVoid(target, sweep.whyVoid);
-      ended(result, number);
-      return { verdict: 'void', result };
-    }
-    const { acceptance, unrecovered } = this.judge(target, result);
-    if (failure !== null && acceptance !== 'accepted') {
-      await kinds.add(result, { ...target, number, acceptance, unrecovered });
-      return { verdict: 'failed', result };
-    }
+    if (sweep.whyVoid !== null) return this.countVoid(trial, sweep.whyVoid);
+    if (verdict === 'failed') return kinds.add(result, trial);
     this.note(sweep.afterBody.remarks);
     if (failure !== null && !hasBodyEnded && !sweep.isCutShort)
       this.endings.add(sourceLineOf(failure.error) ?? 'in the body');
-    ended(result, number);
-    return { verdict: failure === null ? 'passed' : 'accepted', result };
   }
 
   private note(remarks: readonly Remark[]): void {
