@@ -115,8 +115,44 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
     );
     expect(reportOf(one)).toMatchObject({
       ok: true,
-      notJudged: [expect.stringMatching(/^SET done:\*, which did not follow/)],
+      notJudged: [expect.stringMatching(/^a job that may be lost with replyLost at RPOP jobs, since SET done:\*/)],
     });
+  });
+
+  test.for([
+    ['does not wait', 0, 'passed'],
+    ['gives up', 1000, 'passed'],
+    ['waits without a limit', Infinity, 'failed'],
+  ] as const)('a lost job is named if the call %s', async ([, waitMs, result], { onTestFinished }) => {
+    const worker = `
+      const own = connect({ commandTimeout: undefined });
+      const done = new Set();
+      (async () => {
+        for (;;) await own.blpop('jobs', 0).then(([, id]) => own.set('done', id).then(() => done.add(id))).catch(() => sleep(50));
+      })();`;
+    const handler = `
+      const [id, endMs] = [crypto.randomUUID(), Date.now() + ${waitMs}];
+      await redis.rpush('jobs', id);
+      while (!done.has(id) && Date.now() < endMs) await sleep(10);
+      if (${waitMs} > 0 && !done.has(id)) return 504;`;
+    const name = 'replyLost at BLPOP jobs';
+    const report = reportOf(await sweptFolder(onTestFinished, handler, worker).sweep(['--only', name, '--json']));
+    expect(resultsOf(report)).toEqual({ [name]: result });
+    expect(report.notJudged).toEqual(result === 'failed' ? [] : [expect.stringContaining(`may be lost with ${name}`)]);
+  });
+
+  test('a retry with other arguments is shown among many commands, and is not denied', async ({ onTestFinished }) => {
+    const handler = `
+      const push = () => redis.rpush('jobs', crypto.randomUUID());
+      await push().catch(async () => {
+        await sleep(300);
+        for (const letter of 'ghijklmnopqrstuvw') await redis.get(letter);
+        await push();
+      });`;
+    const { sweep } = sweptFolder(onTestFinished, handler);
+    const { out } = await sweep(['--only', 'replyLost']);
+    expect(out).toMatch(/RPUSH jobs ran twice.*\(the fault\)\n.*…\n +RPUSH jobs: 2/s);
+    expect(out).not.toContain('did not send it again');
   });
 
   test('one lost write among several alike is noticed, also with random keys', async ({ onTestFinished }) => {
@@ -150,13 +186,15 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
     expect(readFileSync(path('out.xml'), 'utf8')).toMatch(
       /tests="2" failures="2".*<failure message="The request succeeded without/s,
     );
-    const [name = '', file = '', entry = ''] = [/add --only '(.*)'/, /faultline view (\S+)/, /To accept: +(.*)/].map(
-      (one) => one.exec(out)?.[1],
-    );
+    const [name = '', file = '', entry = ''] = [
+      /add --only '(.*)'/,
+      /faultline view (\S+)/,
+      /To accept: +([^]*?)\n +If Redis/,
+    ].map((one) => one.exec(out)?.[1]);
     expect(resultsOf(reportOf(await sweep(['--only', name, '--json'])))).toEqual({ [name]: 'failed' });
     expect(JSON.parse((await begin(['replay', file, '--json']).ended).out).replayed.hashAsSaved).toBe(true);
 
-    writeFileSync(path('known.yaml'), `${entry.replace('TODO', 'It is only a statistic')}\n`);
+    writeFileSync(path('known.yaml'), `${entry.replaceAll('TODO', 'It is only a statistic').replace(/^ +/gm, '')}\n`);
     const accepted = await sweep(['--accept', 'known.yaml', '--only', 'requestLost']);
     expect([accepted.status, accepted.out]).toEqual([0, expect.stringContaining('Accepted: It is only a statistic.')]);
     const fixed = await sweep(['--accept', 'known.yaml', '--junit', 'out.xml', '--jobs', '4'], 'standalone', {
@@ -167,6 +205,7 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
       expect.stringMatching(/remove the entry\.\n.*FAILED: --accept has 1 stale entry\.\n$/s),
     ]);
     expect(readFileSync(path('out.xml'), 'utf8')).toMatch(/failures="1".*name="stale: It is only a statistic"/s);
+    expect(fixed.out).toContain('The request failed with HTTP 503, which is allowed, under: requestLost at MULTI;');
     expect(fixed.errors).toMatch(/\n\d+ of \d+ faults\n/);
   });
 });

@@ -30,7 +30,7 @@ export interface SweepFailure {
   readonly faults: readonly string[];
   /** What the fault does, and what the client did after it. */
   readonly story: readonly string[];
-  /** The status and time of the request, followed by the start of its answer. */
+  /** The status and time of each request, followed by the start of its answer. */
   readonly answer: readonly string[];
   /** The service's commands up to the end of the fault, each with how it ended. */
   readonly commands: readonly string[];
@@ -42,8 +42,8 @@ export interface SweepFailure {
   readonly recording: string | null;
   /** Why the run is not to be saved, such as a secret in its commands. */
   readonly whyUnsaved?: string;
-  /** The entry of `--accept` that accepts it. */
-  readonly accept: SweepEntry;
+  /** The entries of `--accept` that accept it. */
+  readonly accept: readonly SweepEntry[];
 }
 
 /** One fault that a sweep has planned. */
@@ -54,6 +54,13 @@ export interface SweptFault {
   readonly fault: string;
   /** The worst of its outcomes. */
   readonly result: 'failed' | 'unsteady' | 'accepted' | 'passed' | 'untried';
+  /** What the request got. Of two requests, it describes one that has failed, or else the slower. */
+  readonly answer?: {
+    /** Whether it succeeded, failed or took too long. */
+    readonly got: 'result' | 'error' | 'nothing';
+    /** Such as `HTTP 503` or `exit status 7`. */
+    readonly status: string;
+  };
   /** The ways in which the service has failed, also those that are accepted or unsteady. */
   readonly verdicts: readonly ServiceVerdict[];
 }

@@ -9,13 +9,13 @@ import { failWith, junitBuilder, withOutput } from '../output/ciReports.ts';
 import { entryLine } from './acceptFile.ts';
 
 const LABEL_WIDTH = 11;
-const NAMES_SHOWN = 6;
+const NAMES_SHOWN = 12;
 
 /** What a user can do about each verdict, beyond fixing the service. */
 const HINTS: Readonly<Partial<Record<SweepFailure['verdict'], string>>> = {
   twice: 'If Redis is only a cache here, pass --optional. Otherwise stop the retry, or make the write safe to repeat.',
   unwritten: 'If Redis is only a cache here, pass --optional. Otherwise fail the request when its write fails.',
-  slow: '--within changes the limit while Redis is away.',
+  slow: '--within sets the limit while Redis is down or frozen. Under the other faults, it can only raise it.',
   unrecovered: 'If the service only needs longer, as behind a circuit breaker, raise --recover.',
 };
 
@@ -54,7 +54,7 @@ const failureLines = (failure: SweepFailure, request: string): readonly string[]
         ? `not saved${whyUnsaved === undefined ? '' : `, since ${whyUnsaved}`}`
         : `${FAULTLINE} view ${quoteArgument(recording)}`,
     ]),
-    ...rows('To accept', failure.isSteady ? [entryLine(failure.accept)] : []),
+    ...rows('To accept', failure.isSteady ? failure.accept.map(entryLine) : []),
     ...(hint === undefined ? [] : [hint]),
   ];
 };
@@ -89,6 +89,18 @@ const verdictLine = ({ ok, faults, failures, stale, accepted }: SweepReport): st
   ].join(' ');
 };
 
+/** The table shows the same for the outages. */
+const allowedLines = ({ faults, outages }: SweepReport): readonly string[] => {
+  const failed = faults.filter(
+    ({ name, result, answer }) =>
+      result === 'passed' && answer?.got === 'error' && outages.every((row) => row.name !== name),
+  );
+  return [...Map.groupBy(failed, ({ answer }) => answer?.status)].map(
+    ([status, same]) =>
+      `The request failed with ${status}, which is allowed, under: ${namesText(same.map(({ name }) => name))}.`,
+  );
+};
+
 const remarksOf = (report: SweepReport): readonly string[] =>
   remarkLines([...report.notTried.map(notTried), ...report.notJudged.map(notJudged)]);
 
@@ -96,6 +108,7 @@ export const sweepReportText = (report: SweepReport): string => {
   const { outages, failures, request, stale, advice } = report;
   const paragraphs = [
     outageLines(outages),
+    allowedLines(report),
     ...failures.map((failure, index) => {
       const mark = `${index + 1}. `;
       return [
@@ -105,7 +118,7 @@ export const sweepReportText = (report: SweepReport): string => {
     }),
     advice,
     failures.some(({ isSteady }) => isSteady)
-      ? ['To keep a known failure, put its entry in a file with the reason, and pass --accept FILE.']
+      ? ['To keep a known failure, put its entries in a file with the reason, and pass --accept FILE.']
       : [],
     stale.flatMap(staleLines),
     [...remarksOf(report), verdictLine(report)],

@@ -26,9 +26,15 @@ const tell = (text: string): void => void process.stderr.write(`${escapeControls
 class SweepProgress implements SweepListener {
   #bar: Progress | null = null;
   #done = 0;
+  /** Slow rounds must not look like a hang. */
+  readonly #ticks = setInterval(() => this.#bar?.update(this.#done), PROGRESS_EVERY_MS);
 
   planned(...[{ request }, trials, jobs]: Parameters<SweepListener['planned']>): void {
-    const commands = someText(request.own.map(({ passage }) => request.patterns.ofPassage(passage)));
+    const commands = someText(
+      request.own
+        .flatMap(({ passage: { subjects } }) => subjects.slice(subjects.length > 1 ? 1 : 0))
+        .flatMap((subject) => (subject.name === 'multi' ? [] : request.patterns.of(subject))),
+    );
     tell(`Without a fault, the request gets ${request.status} in ${durationText(request.tookMs)}, with ${commands}.`);
     tell(
       `Trying ${sweptText(trials.map(({ trial }) => trial))}${jobs > 1 ? ` on ${jobs} processes side by side` : ''}.`,
@@ -41,6 +47,7 @@ class SweepProgress implements SweepListener {
   }
 
   stop(): void {
+    clearInterval(this.#ticks);
     this.#bar?.stop();
   }
 }

@@ -11,11 +11,13 @@ import { libraryAdvice } from '../../node/service/libraryAdvice.ts';
 import type { ServiceOptions } from '../../node/service/serviceOptions.ts';
 import type { JudgedFailure, ServiceResult, TrialResult } from '../../node/service/serviceSweep.ts';
 import { narrowestFault } from '../../node/sweep/acceptance.ts';
-import { type Remark, notTried, textsOf } from '../../node/sweep/remarks.ts';
+import { type Remark, notJudged, notTried, textsOf } from '../../node/sweep/remarks.ts';
 import { isOutage } from '../../node/sweep/round.ts';
-import { faultSentence, outageSentence, someText } from '../../node/sweep/sweepText.ts';
+import { faultSentence, lengthText, listText, outageSentence, someText } from '../../node/sweep/sweepText.ts';
 import type { SweepEntry, SweepFailure, SweepReport, SweptFault } from '../documents/sweepDocument.ts';
 import { requestText } from '../../node/service/serviceSecrets.ts';
+import type { Trial } from '../../node/sweep/sweepPlan.ts';
+import { QUEUED_MS_MAX } from '../../node/service/serviceRound.ts';
 
 /** A failure, and the fault under which it happened. */
 type Occurrence = JudgedFailure & { readonly of: TrialResult };
@@ -32,32 +34,51 @@ const RESULTS = ['failed', 'unsteady', 'accepted'] as const;
 const VERDICTS = ['exit', 'unrecovered', 'slow', 'twice', 'unwritten', 'error'] as const;
 const SLUG_LENGTH_MAX = 60;
 
-const faultOf = ({ name, trial, failures, whyUntried }: TrialResult): SweptFault => ({
+const faultOf = ({ name, trial, failures, whyUntried, answer }: TrialResult): SweptFault => ({
   name,
   fault: trial.fault,
   result:
     whyUntried === null
       ? (RESULTS.find((one) => failures.some(({ result }) => result === one)) ?? 'passed')
       : 'untried',
+  ...(answer !== undefined && whyUntried === null && { answer: { got: answer.got, status: answer.status } }),
   verdicts: [...new Set(failures.map(({ verdict }) => verdict))],
 });
 
-/** The entry names the fault, and its command, only if all of these failures have the same. */
-const entryOf = (alike: Alike, { trials }: ServiceResult): SweepEntry => {
-  const [faults, [{ message, of }]] = [alike.map((one) => one.of.trial), alike];
-  const places = new Set(
-    faults.map((one) => (isOutage(one) ? one.fault : `${one.fault} ${one.pattern} ${one.command.sent?.hash}`)),
-  );
-  const narrow = {
-    ...narrowestFault(
-      faults.slice(0, places.size === 1 ? Infinity : 1),
-      trials.map(({ trial }) => trial),
-    ),
-    ...(!isOutage(of.trial) && of.trial.pattern !== 'MULTI' && { at: of.trial.pattern }),
-  };
-  const kind = faults.every(({ fault }) => fault === of.trial.fault) ? { fault: of.trial.fault } : {};
-  return { ...(places.size === 1 ? narrow : kind), error: message, reason: 'TODO' };
+/** Each kind of fault at each command gets an entry of its own, since different bugs can have one message. */
+const entriesOf = (alike: Alike, { trials }: ServiceResult): readonly SweepEntry[] => {
+  const [all, [{ message }]] = [trials.map(({ trial }) => trial), alike];
+  const placeOf = (one: Trial): string =>
+    isOutage(one) ? one.fault : `${one.fault} ${one.pattern} ${one.command.sent?.hash}`;
+  const entries = groupBy(
+    alike.map(({ of }) => of.trial),
+    placeOf,
+  ).map((same) => ({
+    ...narrowestFault(same, all),
+    ...(!isOutage(same[0]) && same[0].pattern !== 'MULTI' && { at: same[0].pattern }),
+    error: message,
+    reason: 'TODO',
+  }));
+  // One entry covers both MULTI and EXEC.
+  return groupBy(entries, (entry) => JSON.stringify(entry)).map(([entry]) => entry);
 };
+
+/** A crash or a wait says nothing about its cause, so those at different commands are listed apart. */
+const causeOf = ({ result, verdict, message, of: { trial } }: Occurrence): string =>
+  `${result} ${message} ${(verdict === 'slow' || verdict === 'exit') && !isOutage(trial) ? trial.pattern : ''}`;
+
+const unfollowedRemarks = (trials: readonly TrialResult[]): readonly Remark[] =>
+  groupBy(
+    trials.filter(({ unfollowed, failures }) => unfollowed.length > 0 && failures.length === 0),
+    ({ unfollowed }) => unfollowed.join(),
+  ).map((same) =>
+    notJudged(
+      `a job that may be lost with ${listText(
+        same.map(({ name }) => name),
+        'and',
+      )}, since ${someText(same[0].unfollowed)} did not follow within ${lengthText(QUEUED_MS_MAX)} (to fail on that, let --call wait for the job without a time limit)`,
+    ),
+  );
 
 /** Returns the path, which is the same for the same fault of the same sweep. */
 const saveRecording = (
@@ -99,7 +120,7 @@ export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepR
   const rankOf = ([one]: Alike): number =>
     VERDICTS.indexOf(one.verdict) + (one.result === 'failed' ? 0 : VERDICTS.length);
   const recordings = new Map<object, string | null>();
-  const failures = groupBy(occurrences, (one) => `${one.result} ${one.message}`)
+  const failures = groupBy(occurrences, causeOf)
     .toSorted((left, right) => rankOf(left) - rankOf(right))
     .map((alike): SweepFailure => {
       const [first] = alike;
@@ -113,7 +134,7 @@ export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepR
           saveRecording(first, setup, { name: request, outages }),
         ),
         ...(typeof evidence.recording === 'string' && { whyUnsaved: evidence.recording }),
-        accept: entryOf(alike, result),
+        accept: entriesOf(alike, result),
       };
     });
   const stale = result.stale.map(({ entry, state }) => ({ ...(entry as SweepEntry), isTried: state === 'tried' }));
@@ -121,10 +142,15 @@ export const sweepReportOf = (result: ServiceResult, setup: ReportSetup): SweepR
     ({ verdict, message, of }) =>
       verdict === 'slow' ||
       verdict === 'twice' ||
-      message.endsWith('did not settle') ||
+      message.endsWith('got no answer') ||
       (verdict === 'unrecovered' && of.trial.fault === 'silent'),
   );
-  const remarks = [...usual.remarks, ...untriedRemarks(trials), ...trials.flatMap((one) => one.remarks)];
+  const remarks = [
+    ...usual.remarks,
+    ...untriedRemarks(trials),
+    ...unfollowedRemarks(trials),
+    ...trials.flatMap((one) => one.remarks),
+  ];
   return {
     ok: stale.length === 0 && failures.every(({ isSteady }) => !isSteady),
     ...{ request, faults: trials.map(faultOf), outages, failures, accepted: reasons, stale },

@@ -36,7 +36,11 @@ const ioredis = (name: string): Library => {
   return {
     name,
     code: options.map((option) => `${optionCode(option)},`),
-    notes: [...pricesOf(options), 'A subscriber needs these options too, and a PING every second.'],
+    notes: [
+      ...pricesOf(options),
+      "Do not give these timeouts to a client that blocks, such as that of BullMQ's Worker.",
+      'A subscriber needs these options too, and a PING every second.',
+    ],
   };
 };
 
@@ -156,7 +160,7 @@ const linesOf = ({ code, notes }: Library): readonly string[] => [...code.map((l
 /** Returns the lines of one paragraph. `libraries` are the names that the clients have announced. */
 export const libraryAdvice = (libraries: readonly string[], command: readonly string[]): readonly string[] => {
   const known = LIBRARIES.filter((library) => libraries.some((announced) => isAnnouncedAs(library, announced)));
-  const advice = known.flatMap((library) => [`Bound the waits of ${library.name}:`, ...linesOf(library)]);
+  const advice = known.flatMap((library) => [`Bound the waits and retries of ${library.name}:`, ...linesOf(library)]);
   if (known.length > 0)
     return libraries.every((announced) => known.some((library) => isAnnouncedAs(library, announced)))
       ? advice
@@ -165,7 +169,7 @@ export const libraryAdvice = (libraries: readonly string[], command: readonly st
   return suggested === undefined
     ? ['The client is not recognised.', ...GENERAL]
     : [
-        `If the client is ${suggested.name}, bound its waits:`,
+        `If the client is ${suggested.name}, bound its waits and retries:`,
         ...linesOf(suggested),
         'The client has not announced its name, so it may be another one.',
         ...GENERAL,

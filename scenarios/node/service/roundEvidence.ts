@@ -4,7 +4,7 @@ import { passageLabel } from '../../../sim/applications/traps/passage.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
 import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { shortened } from '../errors/failureText.ts';
-import { lengthText, reactionSentence, replyText } from '../sweep/sweepText.ts';
+import { NOT_RESENT, lengthText, reactionSentence, replyText } from '../sweep/sweepText.ts';
 import type { Round } from '../sweep/round.ts';
 import type { Activity, Exchange } from './activity.ts';
 import type { UsualService } from './learnService.ts';
@@ -13,6 +13,7 @@ import type { ServiceRound } from './serviceRound.ts';
 import type { Testbed } from './testbed.ts';
 import type { OutputLine } from './userProcess.ts';
 import { revealsSecret } from '../runtime/secrets.ts';
+import { ErrorReply } from '../../../engine/index.ts';
 
 interface Recording {
   readonly scenario: ExpandedScenario;
@@ -23,7 +24,7 @@ interface Recording {
 export interface RoundEvidence {
   /** What the client did after the fault, or ''. */
   readonly reaction: string;
-  /** Such as `HTTP 500 after 12 ms`, followed by the start of the body. Empty if there was no request. */
+  /** For each request, a line such as `HTTP 500 after 12 ms`, followed by the start of the body. */
   readonly answer: readonly string[];
   /** The service's commands up to the end of the fault, each with how it ended. */
   readonly commands: readonly string[];
@@ -51,16 +52,20 @@ const commandLine = ({ passage, effects, atMicros, lastMicros }: Exchange, round
   return `${passageLabel(passage)}: ${ending}${after}${isHit ? ' (the fault)' : ''}`;
 };
 
-/** Counts equal lines in a row, and keeps the first. */
-const condensed = (lines: readonly string[]): readonly string[] => {
-  const runs: [line: string, count: number][] = [];
+/** Counts equal lines in a row. Of too many, it keeps the notable ones first. */
+const condensed = (lines: readonly { readonly text: string; readonly isNotable: boolean }[]): readonly string[] => {
+  const runs: { readonly text: string; readonly isNotable: boolean; count: number }[] = [];
   for (const line of lines) {
     const last = runs.at(-1);
-    if (last?.[0] === line) last[1]++;
-    else runs.push([line, 1]);
+    if (last?.text === line.text) last.count++;
+    else runs.push({ ...line, count: 1 });
   }
-  const shown = runs.slice(0, COMMANDS_SHOWN).map(([line, count]) => (count > 1 ? `${line} (${count} times)` : line));
-  return runs.length > COMMANDS_SHOWN ? [...shown, `and ${runs.length - COMMANDS_SHOWN} more`] : shown;
+  const byRank = runs.toSorted((left, right) => Number(right.isNotable) - Number(left.isNotable));
+  const shown = new Set<object | undefined>(byRank.slice(0, COMMANDS_SHOWN));
+  return runs.flatMap((run, index) => {
+    if (shown.has(run)) return run.count > 1 ? `${run.text} (${run.count} times)` : run.text;
+    return index === 0 || shown.has(runs[index - 1]) ? '…' : [];
+  });
 };
 
 /** A recovery check that has passed is no part of the failure. */
@@ -94,19 +99,35 @@ const recordingOf = (testbed: Testbed, played: ServiceRound, output: readonly Ou
 };
 
 export const roundEvidenceOf = (testbed: Testbed, usual: UsualService, played: ServiceRound): RoundEvidence => {
-  const { seen, later, answer, failures } = played;
+  const { seen, later, answers, failures } = played;
   const [fromMicros, toMicros] = [seen?.round.fromMicros ?? 0, failedMicros(testbed, played)];
   const output = (testbed.service?.output ?? []).filter(
     ({ atMicros }) => fromMicros <= atMicros && atMicros <= toMicros,
   );
+  const patternOf = ({ passage }: Exchange): string => usual.request.patterns.ofPassage(passage);
+  const isAimedAt = (one: Exchange): boolean => patternOf(one) === seen?.round.aimed?.pattern;
+  const isNotable = (one: Exchange): boolean =>
+    isAimedAt(one) ||
+    one.passage.side === 'request' ||
+    one.passage.reply instanceof ErrorReply ||
+    failures.some(({ message }) => message.includes(patternOf(one)));
   const linesOf = (activity: Activity | null): readonly string[] =>
     activity === null || seen === null
       ? []
-      : condensed(usual.request.causedIn(activity).map((one) => testbed.redact(commandLine(one, seen.round))));
-  const body = testbed.shown(answer?.lines ?? []).slice(-ANSWER_LINES_SHOWN);
+      : condensed(
+          usual.request
+            .causedIn(activity)
+            .map((one) => ({ text: testbed.redact(commandLine(one, seen.round)), isNotable: isNotable(one) })),
+        );
+  const reaction = seen === null ? '' : reactionSentence(seen.round, usual.round);
+  // A retry with a new ID in its arguments is not the same command.
+  const mayBeRetried = (seen?.activity.exchanges.filter(isAimedAt).length ?? 0) > (seen?.round.aimed?.nth ?? 0);
   return {
-    reaction: seen === null ? '' : testbed.redact(reactionSentence(seen.round, usual.round)),
-    answer: answer === undefined ? [] : [`${answer.status} after ${durationText(answer.tookMs)}`, ...body],
+    reaction: reaction === NOT_RESENT && mayBeRetried ? '' : testbed.redact(reaction),
+    answer: answers.flatMap((one) => [
+      `${one.status} after ${durationText(one.tookMs)}`,
+      ...testbed.shown(one.lines).slice(-ANSWER_LINES_SHOWN),
+    ]),
     commands: linesOf(seen?.activity ?? null),
     laterCommands: failures.some(({ verdict }) => verdict === 'unrecovered') ? linesOf(later?.activity ?? null) : [],
     log: testbed.shown(output.map(({ text }) => text)),

@@ -53,7 +53,7 @@ const FELT_MS = 6000;
 /** `down` lasts at least this long, since a client may give up or crash only at its later attempts to connect. */
 const DOWN_MS_MIN = 3000;
 /** A write that a client has queued gets this long after the fault, since the client may be pausing between attempts. */
-const QUEUED_MS_MAX = 3000;
+export const QUEUED_MS_MAX = 3000;
 const LOADING_AFTER_MS = 500;
 /** A failover takes long, and the service is restarted after it anyway. */
 const FAILOVERS: ReadonlySet<string> = new Set(['primaryLost', 'demoted', 'silent', 'resharded']);
@@ -63,6 +63,8 @@ export class ServiceRound {
   readonly failures: ServiceFailure[] = [];
   readonly remarks: Remark[] = [];
   readonly answers: ServiceAnswer[] = [];
+  /** The writes of a worker that have not followed. Its job may be lost, or be taken again much later. */
+  unfollowed: readonly string[] = [];
   /** Why the round shows nothing, or null. */
   whyVoid: string | null = null;
   /** Null if the service has ended before the fault. `activity` has the commands up to the recovery check. */
@@ -226,18 +228,15 @@ export class ServiceRound {
     const lost = fault === 'primaryLost' ? (round.passages.find((one) => round.isHit(one))?.command ?? null) : null;
     const hasSucceeded = this.answers.some(({ got }) => got === 'result');
     const compare = (): WriteFindings => request.compare(activity, this.answers.length, lost);
-    if (hasSucceeded) await clock.until(() => compare().unfollowed.length === 0, QUEUED_MS_MAX);
+    // A call that waits for a worker may have failed only because its job was lost.
+    const isOwed = (): boolean => hasSucceeded || compare().isHandedOver;
+    await clock.until(() => !isOwed() || compare().unfollowed.length === 0, QUEUED_MS_MAX);
     const { twice, unwritten, unfollowed } = compare();
     if (twice.length > 0) this.#fail('twice', `${someText(twice)} ran twice for one request`);
     if (lost !== null) this.remarks.push(notJudged(LOST_WRITES));
-    if (!hasSucceeded) return;
-    if (unwritten.length > 0) this.#fail('unwritten', `The request succeeded without ${someText(unwritten)}`);
-    else if (unfollowed.length > 0 && lost === null)
-      this.remarks.push(
-        notJudged(
-          `${someText(unfollowed)}, which did not follow a successful request within ${lengthText(QUEUED_MS_MAX)} after some faults (let --call wait for it)`,
-        ),
-      );
+    if (hasSucceeded && unwritten.length > 0)
+      this.#fail('unwritten', `The request succeeded without ${someText(unwritten)}`);
+    else if (isOwed() && lost === null) this.unfollowed = unfollowed;
   }
 
   async #checkRecovery(clock: RealClock, round: Round, overMs: number): Promise<void> {
@@ -254,7 +253,7 @@ export class ServiceRound {
       { listeners: this.#usual.listeners, hasBegun: () => true },
       trial.fault === 'emptied',
     );
-    const wording = { redact: testbed.redact, ofMachine: () => '' };
+    const wording = { redact: testbed.redact, ofMachine: () => '', unsettled: 'got no answer' };
     const period = `The fault was over for ${lengthText(testbed.options.recoverMs)}`;
     const breakages = breakagesOf(recovery, wording);
     for (const { text } of breakages) this.#fail('unrecovered', `${period}, and ${text}`);

@@ -18,6 +18,7 @@ import { type ServiceFailure, ServiceRound } from './serviceRound.ts';
 import { startTestbed } from './serviceStart.ts';
 import { Testbed } from './testbed.ts';
 import { ServiceError } from './serviceError.ts';
+import type { ServiceAnswer } from './serviceCall.ts';
 
 export interface JudgedFailure extends ServiceFailure {
   /** `unsteady` if only one of the two rounds had it. */
@@ -30,6 +31,9 @@ export interface TrialResult extends NamedTrial {
   /** Why the fault could not be tried, or null. */
   readonly whyUntried: string | null;
   readonly row: OutageRow | null;
+  /** The answer that shows most, if there was a request. */
+  readonly answer: ServiceAnswer | undefined;
+  readonly unfollowed: readonly string[];
   readonly remarks: readonly Remark[];
 }
 
@@ -148,7 +152,7 @@ export class ServiceSweep {
     if (testbed.data === null) await this.#start(testbed, usual);
     const round = new ServiceRound(testbed, usual, trial);
     await round.play();
-    const { whyVoid: whyUntried, remarks } = round;
+    const { whyVoid: whyUntried, answer, unfollowed } = round;
     const found = whyUntried === null ? round.failures : [];
     const run = {
       call: this.#acceptance,
@@ -165,7 +169,9 @@ export class ServiceSweep {
       return { verdict, message, evidence: evidence as RoundEvidence, result: match === 'accepted' ? match : 'failed' };
     });
     const row = isOutage(trial) && whyUntried === null ? { fault: trial.fault, name, ...round.cells } : null;
-    return { name, trial, failures, whyUntried, row, remarks };
+    // What a failed round leaves open no longer matters.
+    const remarks = failures.some(({ result }) => result === 'failed') ? [] : round.remarks;
+    return { name, trial, failures, whyUntried, row, answer, unfollowed, remarks };
   }
 
   /** Repeats a round that has failed, or has shown nothing, on a service that has just started. */

@@ -28,6 +28,8 @@ export interface WriteFindings {
   readonly unwritten: readonly string[];
   /** The same, with those that usually follow it, such as a worker's. */
   readonly unfollowed: readonly string[];
+  /** Whether the service has a worker, and the writes that give it its job have all run. */
+  readonly isHandedOver: boolean;
 }
 
 /** How often a write runs without a fault. */
@@ -37,6 +39,8 @@ interface UsualWrite {
   /** The least number that is owed to the caller: by the request itself, and together with the work that follows it. */
   readonly direct: number;
   readonly owed: number;
+  /** How many of them come before a worker has the job. */
+  readonly early: number;
 }
 
 /** The commands that follow a request within this time belong to it. It outlasts a worker's poll of one second. */
@@ -145,6 +149,9 @@ export class UsualRequest {
         ({ most, adds: isAdding }, pattern) => isAdding && (surviving.get(pattern)?.length ?? 0) > most * requests,
       ),
       unwritten: where(({ direct }, pattern) => (all.get(pattern)?.length ?? 0) < direct),
+      isHandedOver:
+        this.own.some((one) => this.#isDelivery(one)) &&
+        where(({ early }, pattern) => (all.get(pattern)?.length ?? 0) < early).length === 0,
       unfollowed: where(({ owed }, pattern) => (all.get(pattern)?.length ?? 0) < owed),
     };
   }
@@ -155,7 +162,9 @@ export class UsualRequest {
       const handedOver = this.#handedOverMicros(round);
       const isDirect = (one: Exchange): boolean =>
         awaited.has(this.#shapeOf(one)) || (one.atMicros < handedOver && !isLate(one, round));
-      const writes = own.flatMap((one) => writesOf(world, one).map((write) => ({ write, isDirect: isDirect(one) })));
+      const writes = own.flatMap((one) =>
+        writesOf(world, one).map((write) => ({ write, isDirect: isDirect(one), isEarly: one.atMicros < handedOver })),
+      );
       const all = writes.map(({ write }) => write);
       return Map.groupBy(
         writes.map((one) => ({ ...one, isOwed: isOwed(one.write, all) })),
@@ -171,6 +180,7 @@ export class UsualRequest {
         most: Math.max(...each.map(({ length }) => length)),
         direct: leastOf((one) => one.isOwed && one.isDirect),
         owed: leastOf((one) => one.isOwed),
+        early: leastOf((one) => one.isOwed && one.isEarly),
       });
     }
   }

@@ -13,6 +13,8 @@ import { WITHIN_MS } from './awayCalls.ts';
 export interface RunWording extends Redacting {
   /** Returns the words that name a machine, such as ` of 'web'`, or '' if it needs no name. */
   readonly ofMachine: (machine: string) => string;
+  /** What is said of calls that hang, if they are not promises. */
+  readonly unsettled?: string;
 }
 
 /** One thing that has stayed broken. */
@@ -51,7 +53,10 @@ const machineOf = (problem: WireProblem): string | null => {
 /** A call that fails may not reach its other clients, so it is one breakage with all that its wire shows. */
 const breakagesIn = ({ call, wire }: FailedAttempt, clients: number, run: RunWording): readonly Breakage[] => {
   if (call === null) return wire.map((one) => ({ text: wireText(one, clients, run), machine: machineOf(one) }));
-  const own = call.kind === 'hangs' ? 'did not settle' : `failed with ${summaryOf(call.reason, run, ERROR_LENGTH_MAX)}`;
+  const own =
+    call.kind === 'hangs'
+      ? (run.unsettled ?? 'did not settle')
+      : `failed with ${summaryOf(call.reason, run, ERROR_LENGTH_MAX)}`;
   const others = wire.filter((one) =>
     one.problem === 'refused' ? !own.includes(String(one.result.code)) : clients > 1,
   );

@@ -114,6 +114,7 @@ const attemptsOf = (passages: readonly Passage[], command: SentCommand): readonl
   return [...new Set(same.flatMap((one) => (one.command === null || detours.has(one.command) ? [] : one.command)))];
 };
 
+export const NOT_RESENT = 'The client did not send it again.';
 const RUN_COUNTS: readonly string[] = ['', '; it ran once', '; it ran twice'];
 
 /** For a command that also repeats without a fault, a retry cannot be told from the next call. */
@@ -131,7 +132,7 @@ const repeatSentence = ({ passages, aimed }: Round, hit: SentCommand): string =>
 const retrySentence = (round: Round, clean: Round, hit: SentCommand): string => {
   const [attempts, usual] = [attemptsOf(round.passages, hit), attemptsOf(clean.own, hit).length];
   if (usual > 1 || attempts[0] !== hit) return repeatSentence(round, hit);
-  if (attempts.length === 1) return round.aimed?.fault === 'delayed' ? '' : 'The client did not send it again.';
+  if (attempts.length === 1) return round.aimed?.fault === 'delayed' ? '' : NOT_RESENT;
   // A client library resends a command once for each reset. Any further copies may be a loop that polls.
   if (attempts.length > 2)
     return `The same command was sent ${attempts.length - 1} more times, by the client library or by the code above it.`;

@@ -17,7 +17,7 @@ describe('the advice for the client of a service', () => {
     ['ioredis', 'ioredis'],
     ['node-redis(tag)', 'node-redis'],
   ])('the name %s selects %s, whatever the command suggests', (announced, library) => {
-    expect(libraryAdvice([announced], ['php'])[0]).toBe(`Bound the waits of ${library}:`);
+    expect(libraryAdvice([announced], ['php'])[0]).toBe(`Bound the waits and retries of ${library}:`);
     expect(textOf([announced], ['php'])).not.toContain(GENERAL);
   });
 
@@ -30,7 +30,7 @@ describe('the advice for the client of a service', () => {
     ['ruby app.rb --template page.php', 'redis-rb'],
   ])('without a name, %s gets conditional advice for %s, and the general text', (line, library) => {
     for (const command of [line.split(' '), ['sh', '-c', `cd app && ${line}`]]) {
-      expect(libraryAdvice([], command)[0]).toBe(`If the client is ${library}, bound its waits:`);
+      expect(libraryAdvice([], command)[0]).toBe(`If the client is ${library}, bound its waits and retries:`);
       expect(textOf([], command)).toContain(GENERAL);
     }
   });
@@ -49,8 +49,8 @@ describe('the advice for the client of a service', () => {
   test('each of several clients gets its advice once', () => {
     const lines = libraryAdvice(['jedis', 'redis-py', 'redis-py(rq_v3)', 'other'], []);
     expect(lines.filter((line) => /^(?:Bound|Another) /.test(line))).toEqual([
-      'Bound the waits of redis-py:',
-      'Bound the waits of Jedis:',
+      'Bound the waits and retries of redis-py:',
+      'Bound the waits and retries of Jedis:',
       'Another client is not recognised.',
     ]);
   });
