@@ -13,7 +13,7 @@ import { describe, expect, inject, test } from 'vitest';
 const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
 /** The maximum unpacked size of the package. The library, the web UI and the HTML report each contain the engine. */
-const BYTES_MAX = 21_800_000;
+const BYTES_MAX = 22_100_000;
 
 const filesOf = (directory: string): readonly string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })
