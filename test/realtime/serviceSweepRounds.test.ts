@@ -52,6 +52,15 @@ describe.concurrent('faultline sweep', { timeout: 300_000 }, () => {
     expect([report.notJudged, ...Object.values(resultsOf(report))]).toEqual([[], 'passed', 'passed']);
   });
 
+  test('a request that uses up its data in Redis needs only one set-up', async ({ onTestFinished }) => {
+    const handler = `
+      if (path === '/seed') return void (await redis.set('stock', 1));
+      if ((await redis.decr('stock')) < 0) return 409;`;
+    const report = reportOf(await sweptFolder(onTestFinished, handler).sweep([...SEED, ...LOST]));
+    expect(Object.values(resultsOf(report))).toEqual(['passed', 'passed']);
+    expect(report.notJudged).toEqual([expect.stringContaining('a later call fails even without a fault (HTTP 409)')]);
+  });
+
   const SUBSCRIBER = "const own = connect({ retryStrategy: null }); await own.subscribe('news');";
 
   test.for([

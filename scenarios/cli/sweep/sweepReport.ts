@@ -9,15 +9,15 @@ import { makeDirectory, shownPath } from '../../node/io/files.ts';
 import { type Outputs, writeTextFile } from '../../node/io/outputs.ts';
 import { libraryAdvice } from '../../node/service/libraryAdvice.ts';
 import type { ServiceOptions } from '../../node/service/serviceOptions.ts';
+import { QUEUED_MS_MAX } from '../../node/service/serviceRound.ts';
+import { requestText } from '../../node/service/serviceSecrets.ts';
 import type { JudgedFailure, ServiceResult, TrialResult } from '../../node/service/serviceSweep.ts';
 import { narrowestFault } from '../../node/sweep/acceptance.ts';
 import { type Remark, notJudged, notTried, textsOf } from '../../node/sweep/remarks.ts';
 import { isOutage } from '../../node/sweep/round.ts';
+import type { Trial } from '../../node/sweep/sweepPlan.ts';
 import { faultSentence, lengthText, listText, outageSentence, someText } from '../../node/sweep/sweepText.ts';
 import type { SweepEntry, SweepFailure, SweepReport, SweptFault } from '../documents/sweepDocument.ts';
-import { requestText } from '../../node/service/serviceSecrets.ts';
-import type { Trial } from '../../node/sweep/sweepPlan.ts';
-import { QUEUED_MS_MAX } from '../../node/service/serviceRound.ts';
 
 /** A failure, and the fault under which it happened. */
 type Occurrence = JudgedFailure & { readonly of: TrialResult };

@@ -3,9 +3,9 @@ import type { Bytes } from '../../../engine/index.ts';
 import type { AppTraffic, SentCommand } from '../../../sim/applications/appTraffic.ts';
 import type { Passage } from '../../../sim/applications/traps/passage.ts';
 import type { World } from '../../../sim/run/world.ts';
-import { SERVICE_MACHINE } from './serviceOptions.ts';
-import { remainingErrors, resultsOf } from '../sweep/wire.ts';
 import { errorKindOf } from '../sweep/recoveryJudge.ts';
+import { remainingErrors, resultsOf } from '../sweep/wire.ts';
+import { SERVICE_MACHINE } from './serviceOptions.ts';
 
 /** A command or a Pub/Sub message of the service. */
 export interface Exchange {

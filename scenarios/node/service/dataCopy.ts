@@ -4,9 +4,10 @@
  *
  * Invariant: it acts only through the simulated network, so a recording replays it.
  */
-import { type Bytes, ErrorReply, type Reply, ReplyDecoder, bytes, encodeCommand } from '../../../engine/index.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { type Bytes, ErrorReply, type Reply, ReplyDecoder, bytes, encodeCommand } from '../../../engine/index.ts';
 import { bytesText } from '../../../sim/base/text/bytesText.ts';
 import { passwordOf } from '../../../sim/model/topology/topology.ts';
 import type { World } from '../../../sim/run/world.ts';
@@ -15,7 +16,6 @@ import type { LiveDeployment } from '../live/liveDeployment.ts';
 import { forEveryKey, ownerOf, primariesOf } from '../sweep/expiries.ts';
 import type { OutageSteps } from '../sweep/outageSteps.ts';
 import { CALLER_MACHINE } from './serviceOptions.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 interface KeyPlace {
   readonly group: string;

@@ -1,6 +1,6 @@
 /** Names the commands of a real client so that the names are the same in each round, even if its keys are random. */
-import { groupBy } from '../../../sim/base/groupBy.ts';
 import { type Passage, type Subject, matchesPassage, patternFor } from '../../../sim/applications/traps/passage.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import { patternOf } from '../../../sim/world/client/commands/commandPattern.ts';
 
 /** Returns the common start of patterns with one command, up to a separator, and followed by `*`. */

@@ -1,10 +1,12 @@
 /** Runs the rounds of a service without a fault, and plans its faults. */
 import { said } from '../../../engine/core/said.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Passage } from '../../../sim/applications/traps/passage.ts';
 import { COMMAND_FAULTS } from '../../../sim/fault/commandKind.ts';
 import { REAL_LENGTHS_MS, inRealTime, realOutageName } from '../live/realTimeFaults.ts';
 import { LIVE_FAULTS } from '../live/roundRequests.ts';
 import { LaterCalls } from '../sweep/laterCalls.ts';
+import { ListenerCounts, type Listeners } from '../sweep/listeners.ts';
 import { OutageSteps } from '../sweep/outageSteps.ts';
 import { OUTAGE_NAMES } from '../sweep/outages.ts';
 import type { UsualRecovery } from '../sweep/recoveryCheck.ts';
@@ -15,13 +17,11 @@ import { type PlannedFault, type SweepFault, type Trial, planSweep } from '../sw
 import { lengthText, unjudgedRefusals, untriedKinds, untriedRepeats } from '../sweep/sweepText.ts';
 import { Activity, type Exchange, errorKindsIn } from './activity.ts';
 import type { RealClock } from './realClock.ts';
+import { SERVICE_MACHINE } from './serviceOptions.ts';
 import { recoveryCheckOf } from './serviceRecovery.ts';
 import { unsentText, type UsualStart, prepareRound, startTestbed } from './serviceStart.ts';
 import type { Testbed } from './testbed.ts';
 import { FOLLOWING_MS, type PlainRound, UNAWAITED_MS, UsualRequest, isLate } from './usualRequest.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { SERVICE_MACHINE } from './serviceOptions.ts';
-import { ListenerCounts, type Listeners } from '../sweep/listeners.ts';
 
 /** A fault with a name that is the same in each sweep of the service. */
 export interface NamedTrial {

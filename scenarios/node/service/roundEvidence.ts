@@ -1,19 +1,19 @@
 /** Takes from a failed round what its report needs, before the testbed is used again. Nothing in it has a secret. */
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { ErrorReply } from '../../../engine/index.ts';
 import { passageLabel } from '../../../sim/applications/traps/passage.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
 import type { SavedTest } from '../../../sim/model/results/testActions.ts';
 import { shortened } from '../errors/failureText.ts';
-import { NOT_RESENT, lengthText, reactionSentence, replyText } from '../sweep/sweepText.ts';
+import { revealsSecret } from '../runtime/secrets.ts';
 import type { Round } from '../sweep/round.ts';
+import { NOT_RESENT, lengthText, reactionSentence, replyText } from '../sweep/sweepText.ts';
 import type { Activity, Exchange } from './activity.ts';
 import type { UsualService } from './learnService.ts';
 import { SERVICE_MACHINE } from './serviceOptions.ts';
 import type { ServiceRound } from './serviceRound.ts';
 import type { Testbed } from './testbed.ts';
 import type { OutputLine } from './userProcess.ts';
-import { revealsSecret } from '../runtime/secrets.ts';
-import { ErrorReply } from '../../../engine/index.ts';
 
 interface Recording {
   readonly scenario: ExpandedScenario;

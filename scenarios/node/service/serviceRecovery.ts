@@ -13,13 +13,13 @@ const GAP_SHARES: readonly number[] = [0.01, 0.02, 0.04, 0.08, 0.15, 0.2, 0.25, 
 /** The check stops waiting for a request much earlier. One that is left running may still free its connection. */
 const ABANDON_MS = 120_000;
 
-/** `follow` waits for the commands that follow a successful request. */
+/** `follow` waits for the commands that follow a request. */
 export const recoveryCheckOf = (
   testbed: Testbed,
   clock: RealClock,
   calls: LaterCalls,
   usualMs: number,
-  follow: (activity: Activity) => Promise<unknown>,
+  follow: (activity: Activity, hasSucceeded: boolean) => Promise<unknown>,
 ): RecoveryCheck => {
   const { request, setsUpEachRound, recoverMs } = testbed.options;
   const work = async (): Promise<void> => {
@@ -28,7 +28,7 @@ export const recoveryCheckOf = (
     const activity = new Activity(testbed.world);
     clock.signal.addEventListener('abort', () => activity.stop());
     const answer = await testbed.call(request, clock, ABANDON_MS);
-    if (answer.got === 'result') await follow(activity);
+    await follow(activity, answer.got === 'result');
     activity.stop();
     if (answer.got !== 'result') throw new Error(answer.status);
   };

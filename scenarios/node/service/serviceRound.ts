@@ -1,9 +1,11 @@
 /** One round of a service with a fault: the request, the end of the fault, and the recovery check. */
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { OutageRow, TestStep } from '../../../sim/model/results/testActions.ts';
 import { missedShard } from '../live/realTimeFaults.ts';
 import { WITHIN_MS, waitLimitMs } from '../sweep/awayCalls.ts';
 import { primariesOf } from '../sweep/expiries.ts';
 import { LaterCalls } from '../sweep/laterCalls.ts';
+import { ListenerCounts } from '../sweep/listeners.ts';
 import { OutageSteps } from '../sweep/outageSteps.ts';
 import { isAway } from '../sweep/outages.ts';
 import {
@@ -22,13 +24,11 @@ import { Activity } from './activity.ts';
 import type { UsualService } from './learnService.ts';
 import type { RealClock } from './realClock.ts';
 import type { ServiceAnswer } from './serviceCall.ts';
+import { CALLER_MACHINE } from './serviceOptions.ts';
 import { recoveryCheckOf } from './serviceRecovery.ts';
 import { START_MS_MAX, awaitPort, prepareRound, setUpOnce } from './serviceStart.ts';
 import type { Testbed } from './testbed.ts';
 import { UNAWAITED_MS, type WriteFindings } from './usualRequest.ts';
-import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { CALLER_MACHINE } from './serviceOptions.ts';
-import { ListenerCounts } from '../sweep/listeners.ts';
 
 /**
  * The ways in which a service can fail:
@@ -245,8 +245,8 @@ export class ServiceRound {
     const calls = (this.#calls = new LaterCalls(new OutageSteps(testbed.live.run, clock, round.outageSteps)));
     this.later = { activity: new Activity(testbed.world), fromMicros: testbed.nowMicros };
     this.#note('The recovery check begins');
-    const follow = (activity: Activity): Promise<boolean> =>
-      clock.until(() => request.isDone(activity), request.followingMs);
+    const follow = (activity: Activity, hasSucceeded: boolean): Promise<boolean> =>
+      clock.until(() => !hasSucceeded || request.isDone(activity), request.followingMs);
     const check = recoveryCheckOf(testbed, clock, calls, request.tookMs, follow);
     const recovery = await check.check(
       usual,

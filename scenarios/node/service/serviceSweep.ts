@@ -13,12 +13,12 @@ import type { Remark } from '../sweep/remarks.ts';
 import { isOutage } from '../sweep/round.ts';
 import { type NamedTrial, type UsualService, learnService } from './learnService.ts';
 import { type RoundEvidence, roundEvidenceOf } from './roundEvidence.ts';
+import type { ServiceAnswer } from './serviceCall.ts';
+import { ServiceError } from './serviceError.ts';
 import type { ServiceOptions } from './serviceOptions.ts';
 import { type ServiceFailure, ServiceRound } from './serviceRound.ts';
 import { startTestbed } from './serviceStart.ts';
 import { Testbed } from './testbed.ts';
-import { ServiceError } from './serviceError.ts';
-import type { ServiceAnswer } from './serviceCall.ts';
 
 export interface JudgedFailure extends ServiceFailure {
   /** `unsteady` if only one of the two rounds had it. */

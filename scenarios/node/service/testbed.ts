@@ -5,15 +5,17 @@
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
+import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
 import type { World } from '../../../sim/run/world.ts';
+import { shortened } from '../errors/failureText.ts';
 import { LiveDeployment } from '../live/liveDeployment.ts';
 import { certainSecretsOf } from '../runtime/secrets.ts';
 import { type MissingCommand, watchMissingCommands } from '../session/missingCommands.ts';
-import { shortened } from '../errors/failureText.ts';
 import { serviceTraffic } from './activity.ts';
 import type { DataCopy } from './dataCopy.ts';
 import { RealClock } from './realClock.ts';
 import { type ServiceAnswer, callService, withPort } from './serviceCall.ts';
+import { ServiceError } from './serviceError.ts';
 import {
   CALLER_MACHINE,
   PORT_MARK,
@@ -22,10 +24,8 @@ import {
   type ServiceRequest,
 } from './serviceOptions.ts';
 import { choosePort, isListening, releasePort } from './servicePorts.ts';
-import { UserProcess } from './userProcess.ts';
-import { ServiceError } from './serviceError.ts';
 import { inheritedVariables, serviceRedactor } from './serviceSecrets.ts';
-import type { Redactor } from '../../../sim/model/secrets/redactor.ts';
+import { UserProcess } from './userProcess.ts';
 
 const LINES_SHOWN = 8;
 const LINE_LENGTH_MAX = 200;

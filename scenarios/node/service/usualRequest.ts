@@ -3,7 +3,8 @@
  * and what the service does not send while it is idle.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type Passage, type Subject } from '../../../sim/applications/traps/passage.ts';
+import type { Passage, Subject } from '../../../sim/applications/traps/passage.ts';
+import { groupBy } from '../../../sim/base/groupBy.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { type Remark, notTried } from '../sweep/remarks.ts';
 import { someText } from '../sweep/sweepText.ts';
@@ -12,7 +13,6 @@ import type { Activity, Exchange } from './activity.ts';
 import { adds, isOwed, writesOf } from './executedWrites.ts';
 import { KeyPatterns } from './keyPatterns.ts';
 import type { ServiceAnswer } from './serviceCall.ts';
-import { groupBy } from '../../../sim/base/groupBy.ts';
 
 /** A round without a fault. */
 export interface PlainRound {
