@@ -17,8 +17,8 @@ import { LIBRARIES, type Library } from '../support/sweptServices/plan.ts';
 import { type CommandSweep, only, sweepByCommand } from '../support/sweptServices/sweeps.ts';
 import { IS_NIGHTLY } from '../support/tiers.ts';
 
-// Sweeps mostly wait, and no test here compares real times.
-vi.setConfig({ maxConcurrency: IS_NIGHTLY ? 4 : 7 });
+// Sweeps mostly wait, but too many that start at once make the services' own timeouts expire.
+vi.setConfig({ maxConcurrency: 4 });
 
 const SHORT_LIMITS: Partial<Record<Verdict, readonly string[]>> = {
   slow: ['--within', '2s'],

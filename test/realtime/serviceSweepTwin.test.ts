@@ -9,8 +9,8 @@ import type { Library } from '../support/sweptServices/plan.ts';
 import { type VerdictsByKind, only, sweepByCommand, sweepBySimulate } from '../support/sweptServices/sweeps.ts';
 import { IS_NIGHTLY } from '../support/tiers.ts';
 
-// The command mostly waits, and no test here compares real times.
-vi.setConfig({ maxConcurrency: IS_NIGHTLY ? 2 : 6 });
+// The command mostly waits, but too many processes that start at once make the services' own timeouts expire.
+vi.setConfig({ maxConcurrency: 2 });
 
 /** `simulate` tries these after the body, whose assertions therefore cannot see their writes. */
 const AFTER_BODY: readonly SweepFault[] = ['down', 'frozen', 'emptied', 'downAtStart'];

@@ -92,6 +92,15 @@ const OTHERS: Readonly<Record<string, () => Promise<void>>> = {
     onTestFinished(() => client.close());
     await expect.poll(() => client.run('INFO', 'clients'), { timeout: 60_000 }).not.toContain('connected_clients:1\r');
   },
+  sweep: async () => {
+    const service = `http.createServer((_, response) => {
+      const redis = net.connect(process.env.REDIS_PORT, '127.0.0.1').on('error', () => response.end());
+      redis.on('data', () => (redis.end(), response.end())).write('INCR orders\\r\\n');
+    }).listen(process.env.PORT, '127.0.0.1')`;
+    const argv = 'sweep standalone --url http://127.0.0.1:{port}/ --only replyLost --'.split(' ');
+    const { out, errors } = await faultlineAt({ cwd }, ...argv, process.execPath, '-e', service);
+    expect(out, errors).toContain('PASSED with 1 fault.');
+  },
   // Faultline's server replaces Redis here. Whether the two runs agree depends on the machine's load.
   compare: async () => {
     const argv = 'compare scenarios/short.json --network proxies --runs 1 --seeds 1 --workers 1'.split(' ');

@@ -106,15 +106,18 @@ const TURNS = {
 };
 
 const work = async ({ kind, key, onError }) => {
+  // On a busy machine, the first attempt can time out while the process is still starting.
+  let hasStarted = false;
   for (let hasGroup = false; ; await sleep(PAUSE_MS)) {
     const client = openOnce();
     try {
       if (kind === 'subscriber') await client.subscribe(key);
       if (kind === 'group' && !(hasGroup && onError === 'reconnect')) await createGroup(client, key);
       hasGroup = true;
-      for (;;) await TURNS[kind](client, key);
+      for (; ; hasStarted = true) await TURNS[kind](client, key);
     } catch (error) {
       process.stderr.write(`${kind}: ${error.message}\n`);
+      if (!hasStarted) continue;
       if (onError === 'crash') await crash(error);
       if (onError === 'stop') return;
     } finally {
