@@ -42,6 +42,9 @@ beforeAll(() => {
   symlinkSync(join(packageRoot(), 'node_modules/fast-check4'), join(modules, 'fast-check'), 'dir');
 });
 
+/** A sweep prints such a line also if its program expects the failure. */
+const FOUND_FAILURE = /^sim\.everyFault: .* fails: .*\n/gm;
+
 const run = (folder: string, ...words: readonly string[]): Promise<Said> =>
   new Promise((resolve) => {
     const child = spawn(process.execPath, words, {
@@ -55,7 +58,7 @@ const run = (folder: string, ...words: readonly string[]): Promise<Said> =>
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       said.errors += text;
     });
-    child.on('close', (status) => resolve({ status, ...said }));
+    child.on('close', (status) => resolve({ status, ...said, errors: said.errors.replace(FOUND_FAILURE, '') }));
   });
 
 const FINE = { status: 0, errors: '' };

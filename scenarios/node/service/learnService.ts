@@ -77,11 +77,13 @@ const plainRounds = async (testbed: Testbed, clock: RealClock): Promise<readonly
 
 /** Holds each doubtful write in a round of its own. It is the request's if the answer waits for its reply. */
 const awaitedWrites = async (testbed: Testbed, clock: RealClock, usual: UsualRequest): Promise<readonly Exchange[]> => {
-  const [awaited, forMs] = [[] as Exchange[], Math.ceil(HELD_MS + 2 * usual.tookMs)];
+  const awaited: Exchange[] = [];
   for (const write of usual.doubtful) {
     if (testbed.data === null) break;
     const pattern = usual.patterns.ofPassage(write.passage);
     const nth = usual.own.filter(({ passage }) => usual.patterns.ofPassage(passage) === pattern).indexOf(write) + 1;
+    // It must outlast the rest of the request, but not the client's timeout.
+    const forMs = Math.ceil(HELD_MS + (2 * Math.max(0, usual.answeredMicros - write.atMicros)) / MICROS_PER_MS);
     const delay = { fault: 'delayed', pattern, nth, forMs, machine: SERVICE_MACHINE } as const;
     const { round, answeredMicros } = await plainRound(testbed, clock, forMs + UNAWAITED_MS, delay);
     // A fault that is still armed must not meet a later round.

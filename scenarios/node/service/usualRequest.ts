@@ -61,6 +61,8 @@ export class UsualRequest {
   readonly patterns: KeyPatterns;
   readonly status: string;
   readonly tookMs: number;
+  /** When the last round was answered. */
+  readonly answeredMicros: number;
   /** How long the commands of a request are awaited after its answer. */
   readonly followingMs: number;
   /** The exchanges of the last round that every request has. */
@@ -84,6 +86,7 @@ export class UsualRequest {
     const last = rounds.at(-1) as PlainRound;
     this.patterns = new KeyPatterns(rounds.map(({ exchanges }) => exchanges.flatMap(subjectsOf)));
     this.status = last.answer.status;
+    this.answeredMicros = last.answeredMicros;
     this.tookMs = Math.max(...rounds.map(({ answer }) => answer.tookMs));
     this.#idleShapes = new Set(idle.map((one) => this.#shapeOf(one)));
     this.#polled = new Set(idle.map(({ passage }) => this.patterns.ofPassage(passage)));
@@ -186,7 +189,7 @@ export class UsualRequest {
   }
 
   #handedOverMicros({ exchanges }: PlainRound): number {
-    return Math.min(...this.#ownIn(exchanges).flatMap((one) => (this.#isDelivery(one) ? one.atMicros : [])));
+    return Math.min(...this.#ownIn(exchanges).flatMap((one) => (this.#isDelivery(one) ? one.lastMicros : [])));
   }
 
   #ownIn(exchanges: readonly Exchange[]): readonly Exchange[] {

@@ -130,6 +130,7 @@ const serve = async () => {
   const client = open({ ...plan, reconnects: true });
   const hashes = new Map();
   let isDisabled = false;
+  let hasServed = false;
 
   const evalSha = async ([, script, ...rest], reloads) => {
     if (!hashes.has(script)) hashes.set(script, await client.call(['SCRIPT', 'LOAD', script]));
@@ -153,8 +154,9 @@ const serve = async () => {
       try {
         await attempt();
       } catch (error) {
-        if (onError === 'crash') await crash(error);
-        if (onError === 'fail') throw error;
+        // The first request, too, can time out while the process is still starting.
+        if (onError === 'crash' && hasServed) await crash(error);
+        if (onError === 'fail' || onError === 'crash') throw error;
         isDisabled ||= onError === 'disable';
         return;
       }
@@ -177,6 +179,7 @@ const serve = async () => {
   createServer(async (_, response) => {
     const id = randomUUID();
     const status = await handle(id).catch((error) => (process.stderr.write(`request: ${error.message}\n`), 503));
+    hasServed ||= status < 400;
     response.writeHead(status).end(id);
   }).listen(Number(PORT), process.env.LISTEN_ON ?? '127.0.0.1');
 };
