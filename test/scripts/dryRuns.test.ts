@@ -138,7 +138,7 @@ describe.for(fewerInCi(cases, { every: 7 }))(
         expect(printed()).toMatch(
           ENDING.test(checkName)
             ? /does not get (?:to its end|past \S+) without/
-            : /^sim.everyFault: passed \d faults? at \d commands?\.\n$/,
+            : /^sim.everyFault: replyLost at a message on news fails: .*\nsim.everyFault: passed \d faults? at \d commands?\.\n$/,
         );
       });
 
