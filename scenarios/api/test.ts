@@ -49,6 +49,7 @@ export type {
   ChaosOptions,
   NodeAddress,
   NodeReply,
+  OutageOptions,
   PreparedDatabase,
   SentinelAccess,
   SimulatedNode,

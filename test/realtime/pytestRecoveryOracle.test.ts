@@ -409,25 +409,26 @@ if (hasToolchain(PYTEST)) {
     findsWaits([wait], ''),
   );
 
-  test.each([...IN_CI, ...NIGHTLY])('the entry for $name accepts it, and its calls run', nightly, async (defect) => {
-    const { on, fault, bug, remedy, message } = defect;
-    const report = await findsOnlyTheBug(defect);
-    const entries = report.match(/\{"fault": .*"reason".*/g)?.map((one) => one.replace('""},', '"known"}')) ?? [];
-    const [, calls = ''] = /in place of `with fault`:\n((?: {5}.*\n)+)/.exec(report) ?? [];
-    const lines = calls
-      .split('\n')
-      .map((line) => line.slice(5).replace(/^\.\.\..*/, `quietly(lambda: ${callOf(remedy)})`));
-    const { output, reportOf } = await run([
-      testOf('pasted', on, { ...bug, accept: entries }, kindsOf(defect)),
-      testOf('broad', on, { ...bug, accept: [`{"fault": "${fault}", "reason": "any"}`] }, kindsOf(defect)),
-      testOf('unchecked', on, bug, `${kindsOf(defect)}, recovery=False`),
-      `\n@pytest.mark.faultline("${on}")\ndef test_calls(faultline):\n        ${bodyOf(remedy, lines)}\n`,
-    ]);
-    expect(calls).toContain('faultline.inject(');
-    const isRecovery = !/^(?:waited|assert)/.test(message);
-    expect(reportOf(isRecovery ? 'broad' : 'unchecked'), output).toContain(message);
-    expect(output).toContain('1 failed, 3 passed');
-  });
+  test.each([...IN_CI, ...NIGHTLY])(
+    'the entry for $name accepts it, and its loop repeats it',
+    nightly,
+    async (defect) => {
+      const { on, fault, bug, message } = defect;
+      const report = await findsOnlyTheBug(defect);
+      const entries = report.match(/\{"fault": .*"reason".*/g)?.map((one) => one.replace('""},', '"known"}')) ?? [];
+      const [, kinds = ''] = /loop with: for fault in faultline\.every_fault\((.*)\):/.exec(report) ?? [];
+      const { output, reportOf } = await run([
+        testOf('pasted', on, { ...bug, accept: entries }, kindsOf(defect)),
+        testOf('broad', on, { ...bug, accept: [`{"fault": "${fault}", "reason": "any"}`] }, kindsOf(defect)),
+        testOf('unchecked', on, bug, `${kindsOf(defect)}, recovery=False`),
+        testOf('repeated', on, bug, kinds),
+      ]);
+      expect(reportOf('repeated'), output).toContain(message);
+      const isRecovery = !/^(?:waited|assert)/.test(message);
+      expect(reportOf(isRecovery ? 'broad' : 'unchecked'), output).toContain(message);
+      expect(output).toContain('2 failed, 2 passed');
+    },
+  );
 
   test.each(Object.entries(PROVOCATIONS))('the correct program %s passes every fault', nightly, async (name, one) => {
     expect((await run([testOf(name, 'standalone', one, 'lengths=[0.05], repeats=2')])).output).toMatch(/= 1 passed/);

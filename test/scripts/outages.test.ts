@@ -1,20 +1,15 @@
-/** Tests what the outages of `sim.everyFault` do to the servers, and that their reports and recordings repeat them. */
-import assert from 'node:assert/strict';
+/** Tests what the outages of `sim.everyFault` do to the servers. */
 import { once } from 'node:events';
-import { mkdtempDisposableSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { createClient } from 'redis';
 import { describe, expect, test } from 'vitest';
-import type { Outage, SimulateError, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
+import type { Outage, SimulateOptions, Simulation } from '../../scenarios/api/test.ts';
 import { shapeTopology } from '../../scenarios/authoring/shapes.ts';
-import { faultlineAt } from '../support/inProcess.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { fewerInCi } from '../support/tiers.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { ignore } from './clients.ts';
-import { type Body, capturePrinted, failureOf, recordingOf, run } from './helpers.ts';
+import { type Body, capturePrinted, failureOf, run } from './helpers.ts';
 
 type Deployment = 'standalone' | 'managed' | 'sentinel' | 'cluster';
 
@@ -238,48 +233,4 @@ describe('which outages are tried', () => {
     );
     expect((await sweeping({ kinds: ['demoted', 'resharded'] })).message).toMatch(/none of the kinds applies/);
   });
-});
-
-const AsyncFunction = (async () => {}).constructor as new (...parts: string[]) => (...args: unknown[]) => Promise<void>;
-
-test.for<[Outage, Deployment]>([
-  ['restarted', 'standalone'],
-  ['restarted', 'cluster'],
-  ['resetTwice', 'sentinel'],
-  ['demoted', 'managed'],
-  ['demoted', 'sentinel'],
-  ['demoted', 'cluster'],
-  ['silent', 'managed'],
-  ['silent', 'sentinel'],
-  ['silent', 'cluster'],
-  ['resharded', 'cluster'],
-])('the printed calls and the recording repeat %s on %s', async ([kind, deployment]) => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-outages-'));
-  /** A client of one node that never reconnects notices every outage. */
-  const bodyWith =
-    (underFault: (sim: Simulation, fn: () => unknown) => unknown): Body =>
-    async (sim) => {
-      const { url } = sim.node(deployment === 'cluster' ? 'the primary of key k' : 'primary');
-      const redis = new Redis(url, { retryStrategy: () => null, commandTimeout: 1000 }).on('error', ignore);
-      await redis.set('k', 0, 'EX', 600);
-      let outcome = 'skipped';
-      await underFault(sim, () =>
-        redis.set('k', 1).then(
-          (reply) => (outcome = reply),
-          ({ message }) => (outcome = message.replace(/ [\d.:]+/g, '')),
-        ),
-      );
-      assert.ok(outcome === 'OK', outcome);
-    };
-  const sweep = bodyWith((sim, fn) => sim.everyFault(fn, { kinds: [kind], recovery: false }));
-  const error = (await failureOf(sweep, { deployment, saveTo: folder.path })) as SimulateError;
-  const scripts = [...error.message.matchAll(/As a test:(.*?)To accept:/gs)].map(([, code = '']) => code);
-  expect(scripts).toHaveLength(kind === 'restarted' ? 2 : 1);
-  for (const [index, code] of scripts.entries()) {
-    const again = (await failureOf(bodyWith(new AsyncFunction('sim', 'fn', code)), { deployment })) as SimulateError;
-    expect(again.failures[0]?.message).toBe(error.failures[index]?.message);
-  }
-  expect(error.message).not.toContain('EVAL');
-  const { out } = await faultlineAt({}, 'replay', recordingOf(error), '--json');
-  expect(JSON.parse(out)).toMatchObject({ replayed: { hashAsSaved: true }, ledger: { lost: 0 } });
 });

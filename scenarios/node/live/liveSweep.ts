@@ -81,7 +81,7 @@ export interface RoundResult {
   /** What the sweep and this round leave open. Each continues `Not tried:` or `Not judged:`. */
   readonly notTried: readonly string[];
   readonly notJudged: readonly string[];
-  /** The calls of pytest's fixture that repeat an outage. */
+  /** The line with which pytest's fixture repeats an outage. */
   readonly python: readonly string[];
   /** Whether a command got an error reply that its client passes on. */
   readonly hasErrorReply: boolean;
@@ -220,7 +220,7 @@ export class LiveSweep {
       remark: remarkLines(missed).join(' '),
       notTried: textsOf([...remarks, ...missed], 'Not tried'),
       notJudged: textsOf(remarks, 'Not judged'),
-      python: round.outageSteps?.lines.map(([, python]) => python) ?? [],
+      python: round.outage === null ? [] : [`for fault in faultline.every_fault(kinds=['${round.outage.fault}']):`],
       hasErrorReply: round.own.some(({ reply }) => refusalsIn(reply).length > 0),
     };
   }

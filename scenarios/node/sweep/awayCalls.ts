@@ -19,8 +19,8 @@ export interface WaitRules {
   readonly forMs: number;
   /** Returns how much of the time since then the test itself has chosen to wait. */
   readonly excusedMs: (sinceMs: number) => number;
-  /** Called while the first call that is too slow still waits. */
-  readonly onSlow: () => void;
+  /** Called while the first call that is too slow still waits, with the number of calls before it. */
+  readonly onSlow: (count: number) => void;
 }
 
 /** Returns the answers to a call at the start of the outage, and to those late in it. One that outlasts it hangs. */
@@ -38,7 +38,7 @@ export const callWhileAway = async (
     while (answers.length === count && restMs() >= 0) await clock.sleep(restMs() + 2 * POLL_MS);
     if (answers.length > count) return;
     isSlow = true;
-    onSlow();
+    onSlow(count);
   };
   const call = async (): Promise<CallAnswer | null> => {
     if (isSlow || leftMs() <= 0) return null;

@@ -7,7 +7,7 @@ import type { World } from '../../../sim/run/world.ts';
 import type { GroupView } from '../../../sim/verify/views/groupViews.ts';
 import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
 import { extendExpiries, freezeExpiries, primariesOf } from './expiries.ts';
-import { type CodeLine, OutageError, type OutageSteps, commandStep, sleepLine, waitLine } from './outageSteps.ts';
+import { OutageError, type OutageSteps, commandStep } from './outageSteps.ts';
 import { primaryOf } from './planOutages.ts';
 
 /** A fault of a whole group of servers, which `sim.everyFault` tries once or twice. */
@@ -108,7 +108,7 @@ const awaitingReturn = (
   const endMs = steps.nowMs + (forMs ?? 0);
   return async () => {
     if (forMs === undefined) steps.inject({ do: 'repair' }, names, 'chores');
-    if (steps.nowMs < endMs) await steps.sleep(Math.ceil(endMs - steps.nowMs));
+    if (steps.nowMs < endMs) await steps.clock.skip(Math.ceil(endMs - steps.nowMs));
     await steps.healthy();
   };
 };
@@ -128,7 +128,7 @@ const stop = async (
     names,
   );
   const end = awaitingReturn(steps, names, forMs && forMs + loadMs);
-  await steps.sleep(STOPPING_MS);
+  await steps.clock.skip(STOPPING_MS);
   return end;
 };
 
@@ -180,7 +180,7 @@ const resetTwice: OutageScript = async (steps, _, group) => {
   steps.inject({ do: 'reset', with: { to: 'the clients', twice: true } }, [...runningNames(group), ...proxies]);
   const endMs = steps.nowMs + HANDSHAKES_MS;
   return async () => {
-    if (steps.nowMs < endMs) await steps.sleep(Math.ceil(endMs - steps.nowMs));
+    if (steps.nowMs < endMs) await steps.clock.skip(Math.ceil(endMs - steps.nowMs));
   };
 };
 
@@ -191,11 +191,7 @@ const demoted: OutageScript = async (steps, { primary }, { topology, sentinels: 
   else if (sentinel === undefined || service === undefined) await steps.perform(commandStep('FAILOVER'), [primary]);
   else await steps.perform(commandStep('SENTINEL', 'FAILOVER', service.name), [sentinel.name]);
   return async () => {
-    const line: CodeLine = [
-      `await sim.until(() => sim.state().servers.find(({ name }) => name === '${primary}').role === 'replica');`,
-      `while ('${primary}', 'replica') not in [(s['name'], s['role']) for s in faultline.state()['servers']]: faultline.skip(0.1)`,
-    ];
-    await steps.until(() => former.role === 'replica', line, `${primary} did not become a replica within a minute`);
+    await steps.until(() => former.role === 'replica', `${primary} did not become a replica within a minute`);
     await steps.healthy();
   };
 };
@@ -227,7 +223,7 @@ const replace = async (
   }
   steps.inject({ do: 'repair' }, [name], 'chores');
   if ((topology.cluster ?? topology.managed) !== undefined) return;
-  await steps.until(() => former.role !== null, sleepLine(100), `${name} did not start again within a minute`);
+  await steps.until(() => former.role !== null, `${name} did not start again within a minute`);
   // Its configuration may name a primary of earlier times.
   if (primaryOf(steps.world, name) !== promoted.name)
     await steps.perform({ do: 'follow', with: { primary: promoted.name } }, [name], 'chores');
@@ -243,9 +239,9 @@ const silent: OutageScript = async (steps, { primary, isBefore, connectionsToPri
   const promoted = (): NodeView | undefined => replicas.find(({ role }) => role === 'primary');
   const thaw = isBefore ? null : await freezeExpiries(steps);
   steps.inject({ do: 'pause' }, [primary]);
-  await steps.until(() => promoted() !== undefined, waitLine('failover'), UNREPLACED, FAILOVER_MS_MAX);
+  await steps.until(() => promoted() !== undefined, UNREPLACED, FAILOVER_MS_MAX);
   const successor = promoted() as NodeView;
-  await steps.sleep(SPREADING_MS);
+  await steps.clock.skip(SPREADING_MS);
   await thaw?.();
   const connections = (): number =>
     steps.world.applications.runs.flatMap(({ traffic }) =>
@@ -272,12 +268,12 @@ const resharded: OutageScript = async (steps, { key }) => {
   const thaw = await freezeExpiries(steps);
   if (hasSpare) {
     await steps.perform({ do: 'addNode', with: { member: from } }, [to]);
-    await steps.sleep(GOSSIP_MS);
+    await steps.clock.skip(GOSSIP_MS);
   }
   await thaw();
   const move = { to, slots: `${slot}-${slot}`, pauseMs: MIGRATION_PAUSE_MS, perMigrate: 10_000 };
-  const moved = steps.start({ do: 'moveSlots', with: move }, from, 'moved');
-  await steps.sleep(2 * MIGRATION_PAUSE_MS + STOPPING_MS);
+  const moved = steps.start({ do: 'moveSlots', target: from, with: move });
+  await steps.clock.skip(2 * MIGRATION_PAUSE_MS + STOPPING_MS);
   return moved;
 };
 
@@ -295,8 +291,8 @@ const SCRIPTS: Readonly<Record<Outage, OutageScript>> = {
 
 /** Waits until the deployment is ready for an outage. Rejects with `OutageError`. */
 export const awaitReady = async (steps: OutageSteps): Promise<void> => {
-  await steps.sleep(REPLICATION_MS);
-  await steps.until(() => isHealthy(steps.world), null, 'the deployment was not healthy before the call', READY_MS_MAX);
+  await steps.clock.skip(REPLICATION_MS);
+  await steps.until(() => isHealthy(steps.world), 'the deployment was not healthy before the call', READY_MS_MAX);
 };
 
 /**

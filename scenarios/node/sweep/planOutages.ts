@@ -31,12 +31,18 @@ export const connectionsTo = (world: World, server: string): number =>
 const firstsBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] =>
   groupBy(items, keyOf).map(([first]) => first);
 
-/** `isProgram` says whether a machine runs a program that can be started again. */
-export const planOutages = (
-  { world, own }: Pick<Round, 'world' | 'own'>,
-  isProgram: (machine: string) => boolean,
-): readonly PlannedOutage[] => {
-  const uses = own.flatMap(({ command, subjects }) => {
+/** A command of the tested code, as far as it decides where an outage strikes. */
+export interface ServerUse {
+  /** The primary that has served it, or whose replica has. */
+  readonly primary: string;
+  readonly key: Bytes | null;
+  readonly machine: string;
+  readonly pattern?: string | undefined;
+  readonly connection?: object | undefined;
+}
+
+export const usesOf = ({ world, own }: Pick<Round, 'world' | 'own'>): readonly ServerUse[] =>
+  own.flatMap(({ command, subjects }) => {
     const view = world.views.find(({ name }) => name === command?.connection.server);
     if (view === undefined) return [];
     const keyed = subjects.find(({ name, keys }) => !/^(?:publish|subscribe|script)$/.test(name) && keys.length > 0);
@@ -49,6 +55,13 @@ export const planOutages = (
       primary: primaryOf(world, view.name),
     };
   });
+
+/** `isProgram` says whether a machine runs a program that can be started again. */
+export const planOutages = (
+  world: World,
+  uses: readonly ServerUse[],
+  isProgram: (machine: string) => boolean,
+): readonly PlannedOutage[] => {
   const groups = groupBy(uses, ({ primary }) => world.groups.of(primary));
   return groups.flatMap((same): readonly PlannedOutage[] => {
     const group = world.groups.of(same[0].primary);

@@ -12,23 +12,8 @@ import { isHealthy } from '../../../sim/run/live/liveState.ts';
 import type { CommandFault } from '../../../sim/base/text/stepKindName.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { atCommandStep } from '../session/faults.ts';
-import {
-  type CodeLine,
-  HEALTHY_MS_MAX,
-  OutageError,
-  OutageSteps,
-  type RoundClock,
-  SERVER_POLL_MS,
-} from './outageSteps.ts';
-import {
-  FAILOVER_MS_MAX,
-  type PlannedOutage,
-  UNREPLACED,
-  awaitReady,
-  beginOutage,
-  comesAfterBody,
-  isAway,
-} from './outages.ts';
+import { HEALTHY_MS_MAX, OutageError, OutageSteps, type RoundClock, SERVER_POLL_MS } from './outageSteps.ts';
+import { FAILOVER_MS_MAX, type PlannedOutage, UNREPLACED, awaitReady, beginOutage, comesAfterBody } from './outages.ts';
 import { ListenerCounts } from './listeners.ts';
 import { type LaterWork, LaterWrites, NO_LATER_WORK, TRAILING_MS, shapeOf, writeOf } from './laterWork.ts';
 import { connectionsTo, primaryOf } from './planOutages.ts';
@@ -45,8 +30,6 @@ export interface AimedFault {
 }
 
 const POLL_MS = 10;
-/** Stands for the tested code among the calls that repeat an outage. */
-const CALL_LINE: CodeLine = ['await Promise.allSettled([fn()]);', '...  # the block'];
 const RECONNECT_MS_MAX = 5000;
 /** A client that has backed off during an outage takes longer. */
 const OUTAGE_RECONNECT_MS_MAX = 10_000;
@@ -237,7 +220,6 @@ export class Round {
       return beginOutage(steps, outage, () => this.awaitClients(clock));
     };
     await (this.begun = this.noteProblem(begin()));
-    steps.lines.push(CALL_LINE);
   }
 
   /** Brings about the whole outage, if it `isPostponed`, and calls `during` once it has begun. Check `whyVoid` afterwards. */
@@ -255,9 +237,7 @@ export class Round {
       if (!comesAfterBody(outage) && connectionsTo(world, late.primary) === 0) throw new OutageError(UNFELT);
       await awaitReady(steps);
       const end = await beginOutage(steps, late, () => this.awaitClients(clock));
-      if (isAway(outage)) steps.lines.push(CALL_LINE);
       await Promise.all([during(), end()]);
-      if (!isAway(outage)) steps.lines.push(CALL_LINE);
     };
     await this.noteProblem(catchUp());
   }

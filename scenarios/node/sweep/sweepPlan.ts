@@ -15,7 +15,7 @@ import { patternFormProblem } from '../../../sim/world/client/commands/commandPa
 import { integer, oneOfNames, predicateField } from '../../authoring/checkOptions.ts';
 import { commandContent } from './commandContent.ts';
 import { OUTAGE_NAMES, type Outage, type PlannedOutage } from './outages.ts';
-import { planOutages } from './planOutages.ts';
+import { planOutages, usesOf } from './planOutages.ts';
 import { type AimedFault, type Round, countedFor } from './round.ts';
 import { kindOfReply } from './wire.ts';
 import { factOf } from '../../../engine/index.ts';
@@ -100,15 +100,17 @@ export const ACCEPTED_FAILURE: Field = generated('', (value, path) => {
   return value;
 });
 
+export const WITHIN_FIELD: Field = predicateField(
+  'a positive number of milliseconds or Infinity',
+  (value) => typeof value === 'number' && value > 0,
+);
+
 export const EVERY_FAULT_OPTIONS: SchemaFields = {
   kinds: listOf(KIND, Infinity, 1),
   accept: listOf(ACCEPTED_FAILURE),
   recovery: FLAG,
   optional: FLAG,
-  withinMs: predicateField(
-    'a positive number of milliseconds or Infinity',
-    (value) => typeof value === 'number' && value > 0,
-  ),
+  withinMs: WITHIN_FIELD,
   lengthsMs: listOf(
     predicateField(
       'a number of milliseconds from 1 to one day',
@@ -281,8 +283,8 @@ export const planSweep = (round: SweptRound, options: EveryFaultOptions, targets
   });
   const isTaken = ({ command, fault }: PlannedFault): boolean =>
     round.isHit(command[COMMAND_FAULTS[fault].side] as Passage);
-  const outages = planOutages(round, (machine) => targets.isProgram?.(machine) === true).filter(({ fault }) =>
-    kinds.includes(fault),
+  const outages = planOutages(round.world, usesOf(round), (machine) => targets.isProgram?.(machine) === true).filter(
+    ({ fault }) => kinds.includes(fault),
   );
   const untried = kinds.filter(
     (kind) =>

@@ -223,6 +223,8 @@ const NEEDS: readonly (readonly [SweepFault, string])[] = [
   ['downAtStart', 'a program of sim.start'],
 ];
 
+export const needsOf = (fault: SweepFault): string | undefined => NEEDS.find(([name]) => name === fault)?.[1];
+
 /** Names the wanted kinds that applied to no command, and what they need. */
 export const untriedKinds = (plans: readonly SweepPlan[]): readonly Remark[] => {
   const untried = NEEDS.filter(([fault]) => plans.some((plan) => plan.untried.includes(fault)));

@@ -218,8 +218,7 @@ class Fault:
         if planned["kind"] not in OUTAGES:
             lines += self._repetition(planned, clients)
         elif self._result is not None:
-            lines.append("To repeat it, put this in place of `with fault`:")
-            lines += [f"  {line}" for line in self._result["python"]]
+            lines += [f"To repeat it without the other kinds, loop with: {line}" for line in self._result["python"]]
         return [*filter(None, lines)]
 
     @staticmethod

@@ -3,6 +3,7 @@ import type { FaultName } from '../../../../sim/base/text/stepKindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../../sim/index.ts';
 import type { Strike } from '../../../../sim/run/validate/planInput.ts';
 import type { FaultTarget, Faults } from '../../session/faults.ts';
+import type { Outage } from '../../sweep/outages.ts';
 import type { EveryFaultOptions } from '../../sweep/sweepPlan.ts';
 import type { WaitOptions, WaitedFor } from '../../session/waits.ts';
 
@@ -51,6 +52,18 @@ export interface ChaosOptions {
   readonly kinds?: readonly ChaosKind[];
   /** Whether random `kill` faults may also hit the machines that run tasks or programs. Default: false. */
   readonly killTasks?: boolean;
+}
+
+/** Options for the `outage` method of `Simulation`. */
+export interface OutageOptions {
+  /** A key that the function uses. In a cluster, `demoted`, `silent` and `resharded` need it, and strike its shard. */
+  readonly key?: string;
+  /** A server of the group that gets the outage, if the deployment has independent groups. Default: the main group. */
+  readonly target?: FaultTarget;
+  /** Whether `restarted` lasts for 120 s, and ends before the call. By default, the call begins during one of 8 s. */
+  readonly long?: boolean;
+  /** Fails the test if the call takes longer. Default: no limit. */
+  readonly withinMs?: number;
 }
 
 type Untimed<Entry> = Entry extends unknown ? Omit<Entry, 'when' | 'mayMiss'> : never;
@@ -133,6 +146,17 @@ export interface Simulation extends Faults {
    *     if (status === 'fulfilled') expect(await redis.get('stock')).toBe('4');
    */
   everyFault<Result>(work: () => Result, options?: EveryFaultOptions): Promise<PromiseSettledResult<Awaited<Result>>>;
+  /**
+   * Calls `work` once during one outage of `everyFault`, or after it. Resolves to its `PromiseSettledResult` once the
+   * deployment is healthy again. The test fails if `work` has not settled two minutes after the outage.
+   *
+   *     const { status } = await sim.outage('down', () => priceOf('soup'), { withinMs: 3000 });
+   */
+  outage<Result>(
+    kind: Outage,
+    work: () => Result,
+    options?: OutageOptions,
+  ): Promise<PromiseSettledResult<Awaited<Result>>>;
   /**
    * Runs a task on one of the `machines`. Resolves to its result, or to undefined if it is killed. If the task throws,
    * the test fails.

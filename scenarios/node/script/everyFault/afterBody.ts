@@ -94,7 +94,8 @@ export class AfterBody {
   answer: CallAnswer | null = null;
   /** Whether and how soon the calls have worked again after an outage. */
   workedAgain: Pick<OutageRow, 'hasRecovered' | 'workedAgainMs'> = {};
-  isSlow = false;
+  /** Which call has waited too long while the servers were away, if any has. */
+  slowCall: 'first' | 'later' | null = null;
   readonly failures: RecoveryFailure[] = [];
   readonly remarks: Remark[] = [];
   readonly steps: OutageSteps;
@@ -154,12 +155,12 @@ export class AfterBody {
     if (round.outage === null || !isAway(round.outage) || repeated === undefined || usual === undefined) return;
     const [{ withinMs }, waiting] = [call.options, waits.followCommands()];
     const kinds = new Set(usual.clients.flatMap(({ work }) => [...work.keys()]));
-    const onSlow = (): void => {
+    const onSlow = (count: number): void => {
       const own = waiting().filter(
         ({ pattern }) => pattern !== null && (kinds.has(pattern) || kinds.has(pattern.split(' ', 1).join())),
       );
       for (const client of new Set(own.map((one) => one.client))) clients?.noteSlow(client);
-      this.isSlow = true;
+      this.slowCall = count === 0 ? 'first' : 'later';
       this.failCaller(slownessText(withinMs, own[0]?.pattern ?? null), faulted);
       if (usual.clients.length > 1)
         this.remarks.push(notJudged('the wait for other clients, behind one whose wait is accepted'));

@@ -1,7 +1,6 @@
 /** `sim.everyFault` within one run of a body: it runs the function as a round, with the run's one fault or with none. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
-import { isHealthy } from '../../../../sim/run/live/liveState.ts';
 import { armedSteps } from '../../../../sim/run/live/steps.ts';
 import { FUNCTION, checkArgument, checkOptions } from '../../../authoring/checkOptions.ts';
 import type { RoundClock } from '../../sweep/outageSteps.ts';
@@ -15,12 +14,11 @@ import {
 } from '../../sweep/sweepPlan.ts';
 import { KILLING_FAULTS, counted, listText, someText, untriedTaken } from '../../sweep/sweepText.ts';
 import { callPath } from '../../errors/callPath.ts';
-import { framesOf, withFrames } from '../../errors/callSites.ts';
 import type { CommandOrigins } from '../body/commandOrigins.ts';
 import { runOutsideScript } from '../../loop/context.ts';
 import { inexcusableIn, isAssertion, isOfClient } from '../../errors/errorKinds.ts';
 import { keepComparedValues, withText } from '../../errors/errorText.ts';
-import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
+import type { EventLoop } from '../../loop/eventLoop.ts';
 import type { ScriptPrograms } from '../programs/programs.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import { BODY_MACHINE, type ScriptTask, type Tasks } from '../body/tasks.ts';
@@ -30,7 +28,7 @@ import { watchClientFailures } from './clientFailures.ts';
 import { ClientWatch } from './clientWatch.ts';
 import { type UsualTraffic, Floods } from './floods.ts';
 import type { UsualRecovery } from '../../sweep/recoveryCheck.ts';
-import { periodText, unjudgedRecovery } from '../../sweep/recoveryText.ts';
+import { unjudgedRecovery } from '../../sweep/recoveryText.ts';
 import type { Harness } from '../body/harness.ts';
 import {
   HOLD_MS,
@@ -49,6 +47,7 @@ import { resultsOf } from '../../sweep/wire.ts';
 import type { CallAnswer, RepeatedFunction } from '../../sweep/laterCalls.ts';
 import { comesAfterBody } from '../../sweep/outages.ts';
 import { CallWaits } from './callWaits.ts';
+import { limitSettling } from './limitSettling.ts';
 
 /** The fault of a run, and the call of `sim.everyFault` that it belongs to. */
 export interface SweepTarget {
@@ -98,9 +97,6 @@ export interface SweptCall {
   /** The kinds of command that follow the function, but are not tried. It grows until the end of the body. */
   readonly untriedLater: ReadonlySet<string>;
 }
-
-/** How long a function may take after an outage, beyond twice its usual time. */
-const SETTLING_MS = 120_000;
 
 /** The body of a run that has failed is not resumed for the recovery check. */
 const never = (): Promise<never> => new Promise(() => {});
@@ -176,6 +172,8 @@ export class EveryFault {
   readonly readMembers: Set<string> = new Set();
   /** What the clients have sent while the body was held. */
   survey: Survey | null = null;
+  /** The rounds of `sim.outage`. */
+  readonly singleOutages: Round[] = [];
   readonly floods: Floods;
   readonly waits: CallWaits;
   private readonly harness: Harness;
@@ -236,7 +234,8 @@ export class EveryFault {
 
   /** The indexes of the plan's steps that only prepare an outage, clean up or read. */
   get chores(): readonly number[] {
-    return [...(this.round?.outageSteps?.chores ?? []), ...this.afterBody.steps.chores];
+    const steps = [...this.singleOutages, this.round].map((round) => round?.outageSteps);
+    return [...steps, this.afterBody.steps].flatMap((one) => one?.chores ?? []);
   }
 
   /** Whether the run's fault has begun. */
@@ -338,7 +337,7 @@ export class EveryFault {
     { caller, origin }: { readonly caller: ScriptProcess; readonly origin: Error },
     work: () => Result,
     options: EveryFaultOptions,
-    sleep: (ms: number) => Promise<void>,
+    clock: RoundClock,
   ): Promise<PromiseSettledResult<Awaited<Result>>> {
     const { harness, loop, target } = this;
     checkArgument('sim.everyFault', 'the first argument', work, FUNCTION);
@@ -350,7 +349,6 @@ export class EveryFault {
       );
     const index = this.count++;
     if (this.skip !== null) harness.setSilent(!this.isShown || index !== this.skip.from - 1);
-    const clock = { nowMs: this.afterBody.steps.clock.nowMs, sleep, skip: sleep, act: runOutsideScript };
     if (this.skip !== null && index >= this.skip.from)
       return this.runDry(this.skip, index, work, clock) as Promise<PromiseSettledResult<Awaited<Result>>>;
     const later = this.later[index] ?? NO_LATER_WORK;
@@ -411,20 +409,10 @@ export class EveryFault {
     { call, fault, baseline, isLate }: SweepTarget,
     clock: RoundClock,
   ): Promise<void> {
-    const { harness, loop } = this;
+    const { harness } = this;
     await round.begin(clock, isLate || comesAfterBody(fault) ? 'always' : baseline === null ? 'never' : 'ifUnfelt');
     if (harness.hasResumed || round.whyVoid !== null) return never();
-    const limitMs = SETTLING_MS + 2 * call.tookMs + (round.outage?.isBefore ? 0 : (fault.forMs ?? 0));
-    harness.extendLimit(limitMs);
-    loop.schedule(
-      Math.ceil(limitMs * MICROS_PER_MS),
-      () => {
-        if (this.outcome !== null || harness.hasResumed) return;
-        const message = `${periodText(isHealthy(round.world))}, and the function did not settle`;
-        loop.fail(withFrames(new ScenarioError(message), framesOf(call.origin)));
-      },
-      PHASE.timers,
-    );
+    limitSettling(harness, round, call, () => this.outcome !== null);
   }
 
   /** Takes the place of a call in a dry run. Unless it holds the body, as much time passes as after a function that ends at once. */

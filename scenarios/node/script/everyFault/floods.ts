@@ -48,13 +48,18 @@ export class Floods {
     return peak;
   }
 
-  /** From now on, fails the run at a flood. `usual` is null if it is not known yet. `who` begins the error's message. */
-  watch(usual: readonly UsualTraffic[] | null, who: string): void {
+  /**
+   * Fails the run at a flood, until the returned function is called. `usual` is null if it is not known. `who` begins the
+   * error's message.
+   */
+  watch(usual: readonly UsualTraffic[] | null, who: string): () => void {
+    let isWatching = true;
+    const end = (what: string): void => void (isWatching && this.end(who, what));
     const most = (name: keyof UsualTraffic): number => Math.max(0, ...(usual ?? []).map((one) => one[name]));
     const commandsMax = usual === null ? DRY_FLOOD_COMMANDS : FLOOD_COMMANDS + FLOOD_FACTOR * most('commands');
     const attemptsMax = FLOOD_ATTEMPTS + ATTEMPTS_PER_CONNECTION * most('connections');
     // The limits vary with the seed, so the messages leave them out: `accept` must match them in each.
-    this.watchCommands(commandsMax, () => this.end(who, `at least ${counted(FLOOD_COMMANDS, 'command')} were sent`));
+    this.watchCommands(commandsMax, () => end(`at least ${counted(FLOOD_COMMANDS, 'command')} were sent`));
     const [{ loop }, { connections }] = [this.harness, this.harness.traffic];
     const { run } = loop;
     let second = { fromMicros: run.nowMicros, failed: connections.failed };
@@ -62,8 +67,9 @@ export class Floods {
       if (run.nowMicros - second.fromMicros > MICROS_PER_SECOND)
         second = { fromMicros: run.nowMicros, failed: connections.failed };
       if (!this.hasEnded && connections.failed - second.failed >= attemptsMax)
-        this.end(who, `at least ${counted(FLOOD_ATTEMPTS, 'connection attempt')} failed`);
+        end(`at least ${counted(FLOOD_ATTEMPTS, 'connection attempt')} failed`);
     });
+    return () => void (isWatching = false);
   }
 
   /** The seconds that reach `commandsMax` must together send no more than the backlog that preceded the first. */

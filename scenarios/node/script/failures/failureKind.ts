@@ -12,6 +12,7 @@ import { inexcusableIn, isAssertion } from '../../errors/errorKinds.ts';
 import { type FailureSetup, type Saved, saveRecording } from './failure.ts';
 import { failureText, summaryOf } from '../../errors/failureText.ts';
 import type { ScriptResult } from '../run/runScript.ts';
+import { regressionCall } from './regressionCall.ts';
 import { toldTest } from './toldTest.ts';
 import { type ClientAdvice, adviceFor } from '../everyFault/clientAdvice.ts';
 import type { FailedTrial, FailureList } from '../repeat/runSweep.ts';
@@ -44,8 +45,8 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> 
   readonly messages: readonly [FailureMessage, ...FailureMessage[]];
   /** The options that cure the clients which any of its faults has left stuck. */
   readonly advice: ClientAdvice[];
-  /** The calls of `sim` that repeat an outage. */
-  readonly calls: readonly string[];
+  /** The call of `sim` that repeats it. */
+  readonly regression: string;
   readonly isRecovery: boolean;
   /** Whether a call has waited too long while Redis was away. */
   readonly isSlow: boolean;
@@ -102,9 +103,10 @@ const failureKeyOf = (result: ScriptResult, { call, fault, unrecovered }: Failed
 const failureKindOf = (
   setup: FailureSetup,
   result: ScriptResult,
-  { call, fault, number, acceptance }: FailedTrial,
+  trial: FailedTrial,
   isFirst: boolean,
 ): Omit<FailureKind, 'faults' | 'messages' | 'advice'> => {
+  const { call, fault, number, acceptance } = trial;
   const [{ round, hasInjected, isCalled }, { error } = {}] = [result.sweep, result.failure ?? undefined];
   const sent = isOutage(fault) ? null : fault.command.sent;
   const isSaved = setup.files !== null && setup.files.written < SAVED_LENGTH_MAX;
@@ -112,9 +114,9 @@ const failureKindOf = (
   return {
     number,
     acceptance,
-    calls: round?.outageSteps?.lines.map(([javaScript]) => javaScript) ?? [],
+    regression: regressionCall(result, trial),
     isRecovery: result.failure?.isRecovery === true && !isOfCaller(result),
-    isSlow: result.sweep.afterBody.isSlow,
+    isSlow: result.sweep.afterBody.slowCall !== null,
     isRecorded: result.runner.hasRecorded,
     error,
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),

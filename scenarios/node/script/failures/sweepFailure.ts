@@ -37,24 +37,15 @@ const SHOWN_MAX = 5;
 const ACCEPT_LINE =
   'To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.';
 const RECOVERY_LINE =
-  'The recovery check calls the function again after the body. In a regression test, do that yourself.';
+  'The recovery check calls the function again after the body. After sim.atCommand or sim.outage, do that yourself.';
 const DEADLINE_LINES: readonly string[] = [
   'No client option is known to end this wait. Give the call a deadline of its own, as with Promise.race, and limit',
   "its retries. Calls that you abandon stay in the client's queue. If the caller should wait, pass withinMs: Infinity.",
 ];
 const REGRESSION_LINES: readonly string[] = [
-  'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
+  'After sim.atCommand, run your function with Promise.allSettled. Before the assertions,',
   "sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').",
 ];
-
-const callText = ({ pattern, fault, machine, needsMachine, nth, forMs }: PlannedFault): string => {
-  const options = [
-    ...(needsMachine ? [`machine: '${machine}'`] : []),
-    ...(nth > 1 ? [`nth: ${nth}`] : []),
-    ...(forMs === undefined ? [] : [`forMs: ${forMs}`]),
-  ];
-  return `await sim.atCommand('${pattern}', '${fault}'${options.length === 0 ? '' : `, { ${options.join(', ')} }`});`;
-};
 
 /** Names a script by its hash if the sweep has another one with the same first key. */
 const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly PlannedFault[]): string =>
@@ -78,10 +69,6 @@ const row = (label: string, text: string): string => `${`${label}:`.padEnd(LABEL
 
 const RECORDED_SENTENCE =
   'the test runner has already recorded this failure, as it does for expect.soft and snapshots.';
-
-/** Returns a labelled row, and the rows that continue it. */
-const rows = (label: string, texts: readonly string[]): readonly string[] =>
-  texts.map((text, index) => (index === 0 ? row(label, text) : `${' '.repeat(LABEL_WIDTH)} ${text}`));
 
 /** What the entries of `accept` must tell apart. */
 interface Swept {
@@ -146,13 +133,13 @@ const kindLines = (setup: FailureSetup, kind: FailureKind, swept: Swept, seed: n
     error,
     saved,
   } = kind;
-  const [[first], place] = [faults as [Trial], sourceLineOf(error)];
+  const place = sourceLineOf(error);
   return [
     ...(sequel === null ? ['The fault never began.'] : [...storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
     ...unrecovered.map(({ text }) => row('Afterwards', shortened(text))),
     row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
-    ...rows('As a test', isOutage(first) ? kind.calls : [callText(first)]),
+    row('As a test', kind.regression),
     ...(sequel === null ? [] : acceptLines(kind, swept)),
     saved === null
       ? ''
@@ -185,6 +172,10 @@ const dataOf = (kind: FailureKind, swept: Swept, seed: number): readonly TestFai
     accept: entries[index] ?? null,
   }));
 };
+
+/** Whether the call that repeats a failure leaves out a recovery check that has failed. */
+const lacksRecovery = ({ isRecovery, messages, faults }: FailureKind): boolean =>
+  isRecovery ? atCommands(faults).length > 0 : messages.length > 1;
 
 const restLines = (count: number, saved: Saved | null): readonly string[] => [
   `${counted(count, 'more failure')} ${count === 1 ? 'is' : 'are'} not shown. The error's property failures has all of them.`,
@@ -234,7 +225,7 @@ export const explainSweep = async (
     [
       ...(kinds.some((kind) => entriesOf(kind, swept).length > 0) ? [ACCEPT_LINE] : []),
       ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
-      ...(kinds.some(({ isRecovery, messages }) => isRecovery || messages.length > 1) ? [RECOVERY_LINE] : []),
+      ...(kinds.some(lacksRecovery) ? [RECOVERY_LINE] : []),
     ],
     remarkLines(sweeps.untried()),
     sweeps.endingLines(),

@@ -55,6 +55,11 @@ export class ScriptPrograms {
     return () => Promise.all(ends.map((end) => end?.()));
   }
 
+  /** Undoes `allowExits`. */
+  forbidExits(): void {
+    for (const supervisor of this.supervisors.values()) supervisor.forbidExits();
+  }
+
   async start(
     caller: ScriptProcess,
     machine: string,

@@ -127,6 +127,10 @@ export class Supervisor {
     };
   }
 
+  forbidExits(): void {
+    this.redis = null;
+  }
+
   /** A program whose handler has swallowed an error of its loading would never become ready. */
   private watch(): void {
     const { program, options, harness } = this;

@@ -22,6 +22,8 @@ import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import type { NodeAddress, SentinelAccess, Simulation } from '../body/simulation.ts';
 import type { EveryFault } from '../everyFault/everyFault.ts';
 import { SpareNeeded, isUnusedSpare, needsSpare } from '../everyFault/spareNode.ts';
+import { runOutage } from '../everyFault/singleOutage.ts';
+import type { RoundClock } from '../../sweep/outageSteps.ts';
 import type { Tasks } from '../body/tasks.ts';
 import type { TestSteps } from '../body/testSteps.ts';
 import type { Harness } from '../body/harness.ts';
@@ -131,14 +133,16 @@ export class Script extends Faults implements Simulation {
       for (let ms = 0; ms < TIMEOUT_MS && !isHealthy(this.#run.world); ms += POLL_MS) await this.#sleep(POLL_MS);
     });
 
-  readonly everyFault: Simulation['everyFault'] = (work, options = {}) => {
-    const origin = new Error();
-    return this.#await('everyFault', (caller) =>
-      this.#parts.sweep
-        .run({ caller, origin }, work, options, (ms) => this.#sleep(ms))
-        .catch((error: Error) => Promise.reject(caller.loop.fail(withFrames(error, framesOf(origin))))),
+  readonly everyFault: Simulation['everyFault'] = (work, options = {}) =>
+    this.#underFault('everyFault', (caller, origin, clock) =>
+      this.#parts.sweep.run({ caller, origin }, work, options, clock),
     );
-  };
+
+  readonly outage: Simulation['outage'] = (kind, work, options = {}) =>
+    this.#underFault(`outage ${String(kind)}`, (caller, origin, clock) => {
+      this.#waits.mark();
+      return runOutage({ ...this.#parts, machine: caller.simulated.name, origin, clock }, kind, work, options);
+    });
 
   readonly spawn: Simulation['spawn'] = (machine, task) =>
     this.#await(`spawn ${machine}`, () => {
@@ -230,6 +234,20 @@ export class Script extends Faults implements Simulation {
     this.#begin('report', new Error())();
     return runOutsideScript(this.#parts.replay);
   };
+
+  /** Like `#await`, for a method that calls a function under a fault. Its errors fail the test, also if they are caught. */
+  #underFault<Result>(
+    text: string,
+    work: (caller: ScriptProcess, origin: Error, clock: RoundClock) => Promise<Result>,
+  ): Promise<Result> {
+    const [origin, sleep] = [new Error(), (ms: number): Promise<void> => this.#sleep(ms)];
+    const clock = { nowMs: () => this.#run.nowMicros / MICROS_PER_MS, sleep, skip: sleep, act: runOutsideScript };
+    return this.#await(text, (caller) =>
+      work(caller, origin, clock).catch((error: Error) =>
+        Promise.reject(caller.loop.fail(withFrames(error, framesOf(origin)))),
+      ),
+    );
+  }
 
   /** Waits like `sleep`, but is not recorded as a step of the test. */
   #sleep(ms: number): Promise<void> {
