@@ -3,32 +3,16 @@
  * some must not run twice, so the failing faults are known. An edit inserts other commands.
  */
 import assert from 'node:assert';
-import { mkdtempDisposableSync, readdirSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { SimulateError, SimulateOptions } from '../../scenarios/api/test.ts';
 import { RandomStreams } from '../../sim/base/random/streams.ts';
 import { ignore } from './clients.ts';
-import { capturePrinted, run } from './helpers.ts';
-import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
+import { capturePrinted, run, useCache } from './helpers.ts';
 
 const printed = capturePrinted();
-
-/** Each call of `simulate` has its own name, but those here stand for one call in successive runs of its test. */
-const useCache = (): string => {
-  const { during } = RunnerState.prototype;
-  const name = { file: 'orders.test.ts', titles: ['orders'], variant: '' };
-  RunnerState.prototype.during = function (runs) {
-    return during.call(Object.assign(this, { name }), runs);
-  };
-  onTestFinished(() => void (RunnerState.prototype.during = during));
-  const folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-history-'));
-  onTestFinished(() => folder.remove());
-  vi.stubEnv('XDG_CACHE_HOME', folder.path);
-  return join(folder.path, 'faultline', 'failed-faults');
-};
 
 /** Sweeps the program. An INCR fails the test if it runs twice, unless its key is `any` or ends with 0. */
 const sweep = async (program: readonly string[], options: SimulateOptions = {}, failingSeed?: number) => {

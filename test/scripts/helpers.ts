@@ -1,5 +1,5 @@
 /** Helpers that run a `simulate` test on a standalone server, with the client machines `a` and `b`. */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { beforeEach, expect, onTestFinished, vi } from 'vitest';
@@ -10,6 +10,7 @@ import {
   type Simulation,
   simulate,
 } from '../../scenarios/api/test.ts';
+import { RunnerState } from '../../scenarios/node/script/testRunner/runnerState.ts';
 import { COMMAND_FAULT_NAMES } from '../../sim/fault/commandKind.ts';
 import { type TestAction, runScenario } from '../../sim/index.ts';
 
@@ -78,4 +79,18 @@ export const capturePrinted = (): (() => string) => {
     };
   });
   return () => printed.replace(PROGRESS, '');
+};
+
+/** Each call of `simulate` has its own name, but those here stand for one call in successive runs of its test. */
+export const useCache = (): string => {
+  const { during } = RunnerState.prototype;
+  const name = { file: 'orders.test.ts', titles: ['orders'], variant: '' };
+  RunnerState.prototype.during = function (runs) {
+    return during.call(Object.assign(this, { name }), runs);
+  };
+  onTestFinished(() => void (RunnerState.prototype.during = during));
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-history-'));
+  onTestFinished(() => folder.remove());
+  vi.stubEnv('XDG_CACHE_HOME', folder.path);
+  return join(folder.path, 'faultline', 'failed-faults');
 };
