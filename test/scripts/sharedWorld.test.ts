@@ -31,7 +31,10 @@ type Part = readonly [failsUnder: readonly Kind[], source: string];
 
 const CORRECT: Record<string, Part> = {
   counts: [[], `const redis = connect(); return () => redis.incr('hits');`],
-  subscribes: [[], `const redis = connect({ maxRetriesPerRequest: null, commandTimeout: undefined }); redis.subscribe('news'); return () => {};`],
+  subscribes: [
+    [],
+    `const redis = connect({ maxRetriesPerRequest: null, commandTimeout: undefined }); redis.subscribe('news'); return () => {};`,
+  ],
   'has a circuit breaker': [
     [],
     `const redis = connect(); let openUntil = 0;
@@ -128,15 +131,18 @@ const CASES = [
   ),
 ];
 
-test.for(CASES.map((names) => ({ names })))('a service that $names has the verdicts of separate worlds', async ({ names }) => {
-  const parts = names.map((name) => (DEFECTS[name] ?? CORRECT[name]) as Part);
-  const [file, separate] = [programOf(parts), []] as [string, Awaited<ReturnType<typeof sweepOf>>[]];
-  for (const kind of KINDS) separate.push(await sweepOf(file, { kinds: [kind] }));
-  const shared = await sweepOf(file, { kinds: KINDS });
-  expect(shared.failures).toEqual(separate.flatMap(({ failures }) => failures));
-  expect(verdictsOf(shared)).toEqual(separate.flatMap(verdictsOf));
-  expect(new Set(shared.failures.map(([fault]) => fault))).toEqual(new Set(parts.flatMap(([kinds]) => kinds)));
-});
+test.for(CASES.map((names) => ({ names })))(
+  'a service that $names has the verdicts of separate worlds',
+  async ({ names }) => {
+    const parts = names.map((name) => (DEFECTS[name] ?? CORRECT[name]) as Part);
+    const [file, separate] = [programOf(parts), []] as [string, Awaited<ReturnType<typeof sweepOf>>[]];
+    for (const kind of KINDS) separate.push(await sweepOf(file, { kinds: [kind] }));
+    const shared = await sweepOf(file, { kinds: KINDS });
+    expect(shared.failures).toEqual(separate.flatMap(({ failures }) => failures));
+    expect(verdictsOf(shared)).toEqual(separate.flatMap(verdictsOf));
+    expect(new Set(shared.failures.map(([fault]) => fault))).toEqual(new Set(parts.flatMap(([kinds]) => kinds)));
+  },
+);
 
 test('a correct service is started once for all four outages, unless the servers may have bugs', async () => {
   const file = programOf(Object.values(CORRECT));
@@ -144,6 +150,27 @@ test('a correct service is started once for all four outages, unless the servers
   expect([all.runs, all.rows.map(({ fault }) => fault), all.failures]).toEqual([one.runs, KINDS, []]);
   expect(printed()).toContain('passed 4 faults (4 outages)');
   expect((await sweepOf(file, { kinds: KINDS }, { bugs: ['offsetNotAdvanced'] })).runs).toBe(one.runs + 3);
+});
+
+test.for<[string, string, EveryFaultOptions]>([
+  [
+    'the last call has left out a usual command',
+    `const redis = connect(); let [isSparing, turn] = [false, 0];
+    return () => Promise.all(['x', 'y'].map((key, index) => (isSparing && (turn + index) % 2) || redis.get(key)))
+      .then(() => turn++, () => (isSparing = true));`,
+    {},
+  ],
+  [
+    'a call has outlasted the outage',
+    `const redis = connect({ ...NO_TIMEOUT, maxRetriesPerRequest: null }); return () => redis.get('x');`,
+    { withinMs: Infinity },
+  ],
+])('the next outage gets a new world if %s', async ([, source, options]) => {
+  const file = programOf([[[], source]]);
+  const one = await sweepOf(file, { ...options, kinds: ['down'] });
+  const two = await sweepOf(file, { ...options, kinds: ['down', 'emptied'] });
+  expect([two.runs, two.failures]).toEqual([one.runs + 1, []]);
+  expect(printed()).not.toContain('later calls');
 });
 
 test('an accepted failure is repeated alone, and the next outage gets a new world', async () => {
@@ -158,7 +185,8 @@ test('the table of a sweep does not depend on the outage that failed last time',
   useCache();
   const [fixed, broken] = [CORRECT['counts'], DEFECTS['has no timeout']].map((part) => programOf([part as Part]));
   const tables = [];
-  for (const file of [fixed, broken, broken, fixed]) tables.push((await sweepOf(file as string, { kinds: KINDS })).rows);
+  for (const file of [fixed, broken, broken, fixed])
+    tables.push((await sweepOf(file as string, { kinds: KINDS })).rows);
   expect(tables.slice(2)).toEqual([tables[1], tables[0]]);
 });
 

@@ -71,6 +71,8 @@ export interface Recovery {
   readonly workedAtMs: number | null;
   /** Whether each has worked at its first attempt. */
   readonly isPrompt: boolean;
+  /** Whether the last attempt of each has succeeded, and has sent all its usual commands. */
+  readonly isAsUsual: boolean;
 }
 
 /** The attempts of one function in a run with a fault. */
@@ -129,6 +131,11 @@ const hasUsualReplies = ({ usual, calls }: Attempts, { call, wire }: FailedAttem
     wire.every(({ problem }) => problem === 'skipped') &&
     calls.some(({ results }) => expected.isSubsetOf(repliesIn(results)))
   );
+};
+
+const endsAsUsual = (judge: RecoveryJudge, { usual, calls }: Attempts): boolean => {
+  const last = calls.at(-1);
+  return last?.problem === null && usual.clients.length > 0 && judge.call(usual, [last.results]).length === 0;
 };
 
 export class RecoveryCheck {
@@ -233,6 +240,7 @@ export class RecoveryCheck {
         putBack: keys,
         first,
         isPrompt: all.every(({ calls: [call], workedAtMs: atMs }) => atMs <= (call?.fromMs ?? 0) + (call?.tookMs ?? 0)),
+        isAsUsual: all.every((one) => endsAsUsual(judge, one)),
         workedAtMs: workedAtMs < Infinity ? workedAtMs : null,
       };
     };

@@ -14,7 +14,7 @@ import { messageOf } from '../../errors/errorText.ts';
 import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
 import { summaryOf } from '../../errors/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { RecoveryCheck, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
+import { type Recovery, RecoveryCheck, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
 import type { Harness } from '../body/harness.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
 import { isAssertion, mistakeIn } from '../../errors/errorKinds.ts';
@@ -58,7 +58,12 @@ export interface FaultedRun {
    * An outage after the body calls `during` once it has begun.
    */
   readonly finish: (clock: RoundClock, during: () => Promise<void>) => Promise<boolean>;
+  /** Prepares the next outage that shares this world, or returns null if there is none. */
+  readonly next: () => FaultedRun | null;
 }
+
+/** What the calls during and after one outage have shown. */
+export type CallsSeen = Pick<AfterBody, 'answer' | 'workedAgain'>;
 
 /** A failed recovery, or an error that has ended the check. */
 export interface RecoveryFailure extends ScriptFailure {
@@ -96,6 +101,10 @@ export class AfterBody {
   workedAgain: Pick<OutageRow, 'hasRecovered' | 'workedAgainMs'> = {};
   /** Which call has waited too long while the servers were away, if any has. */
   slowCall: 'first' | 'later' | null = null;
+  /** The earlier outages of this run. After each of them, all was as without a fault. */
+  readonly survived: CallsSeen[] = [];
+  /** Whether the recovery check has excused a call that did not work as usual. */
+  hasExcuses = false;
   readonly failures: RecoveryFailure[] = [];
   readonly remarks: Remark[] = [];
   readonly steps: OutageSteps;
@@ -115,16 +124,19 @@ export class AfterBody {
       this.remarks.push(unjudgedRecovery('this test runner may record the assertions of further calls'));
       return;
     }
-    const calls = new LaterCalls(steps);
-    const check = new RecoveryCheck(calls, functions);
+    let calls = new LaterCalls(steps);
     harness.loop.atEnd(runner.conceal());
     harness.setSilent(true);
     harness.resume((failure) => void (absorbs(calls, failure) || this.abort(failure, faulted)));
     const work = async (): Promise<void> => {
-      const during = (): Promise<void> => this.callWhileAway(calls, functions, faulted as FaultedRun);
-      if ((await faulted?.finish(steps.clock, during)) === false) return;
-      harness.extendLimit(check.limitMs(faulted?.baseline ?? null));
-      await (faulted === null ? this.learn(check) : this.check(check, faulted));
+      if (faulted === null) return this.learn(new RecoveryCheck(calls, functions));
+      for (let run: FaultedRun | null = faulted; await this.survives(calls, functions, run);) {
+        if ((run = run.next()) === null) return;
+        this.survived.push({ answer: this.answer, workedAgain: this.workedAgain });
+        [this.answer, this.workedAgain] = [null, {}];
+        calls.wire.stop();
+        calls = new LaterCalls(steps);
+      }
     };
     runOutsideScript(work).then(
       () => harness.end(),
@@ -140,9 +152,30 @@ export class AfterBody {
   }
 
   private async learn(check: RecoveryCheck): Promise<void> {
+    this.harness.extendLimit(check.limitMs(null));
     const baseline = await check.learn();
     this.baseline = isUsable(baseline) ? baseline : null;
     this.remarks.push(...baselineRemarks(baseline, this.run));
+  }
+
+  /**
+   * Ends a fault, and checks the recovery. Resolves to whether another outage would meet the clients as the first did.
+   * An open circuit breaker, for example, would hide a hang.
+   */
+  private async survives(
+    calls: LaterCalls,
+    functions: readonly RepeatedFunction[],
+    faulted: FaultedRun,
+  ): Promise<boolean> {
+    const [{ harness }, check] = [this, new RecoveryCheck(calls, functions)];
+    if (!(await faulted.finish(this.steps.clock, () => this.callWhileAway(calls, functions, faulted)))) return false;
+    harness.extendLimit(check.limitMs(faulted.baseline));
+    const fromMs = this.steps.nowMs;
+    const recovery = await check.check(faulted.baseline, faulted.started, faulted.round.outage?.fault === 'emptied');
+    if (!harness.isRunning) return false;
+    this.judge(recovery, faulted, fromMs);
+    const hasFailed = harness.failure !== null || this.failures.length > 0;
+    return recovery.isAsUsual && !hasFailed && !this.hasExcuses && this.answer?.problem?.kind !== 'hangs';
   }
 
   private async callWhileAway(
@@ -189,11 +222,10 @@ export class AfterBody {
       this.failCaller(optionalText(problem.reason, this.run), faulted);
   }
 
-  private async check(check: RecoveryCheck, faulted: FaultedRun): Promise<void> {
-    const { baseline, started, killedTask, round, call } = faulted;
-    const [{ origin }, { outage, outageSteps, isPostponed, finishedMs }, fromMs] = [call, round, this.steps.nowMs];
-    const recovery = await check.check(baseline, started, outage?.fault === 'emptied');
-    if (!this.harness.isRunning) return;
+  /** `fromMs` is when the recovery check began. */
+  private judge(recovery: Recovery, faulted: FaultedRun, fromMs: number): void {
+    const { killedTask, round, call } = faulted;
+    const [{ origin }, { outage, outageSteps, isPostponed, finishedMs }] = [call, round];
     const first = recovery.first.get(call.index);
     if (isPostponed && this.answer === null && first !== undefined) this.noteAnswers([first], faulted);
     // The time that the rest of the body has taken does not count.
@@ -207,7 +239,9 @@ export class AfterBody {
           workedAgainMs: Math.max(0, Math.round(recovery.workedAtMs - endedMs)),
         }),
       };
-    this.remarks.push(...excusesOf(recovery, this.run));
+    const excuses = excusesOf(recovery, this.run);
+    this.hasExcuses = excuses.length > 0;
+    this.remarks.push(...excuses);
     if (outage?.fault === 'emptied' && this.workedAgain.hasRecovered === undefined)
       this.remarks.push(unjudgedEmptied(first?.problem ?? null, this.run));
     for (const { text, machine } of breakagesOf(recovery, this.run)) {

@@ -23,7 +23,7 @@ import type { ScriptPrograms } from '../programs/programs.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
 import { BODY_MACHINE, type ScriptTask, type Tasks } from '../body/tasks.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { AfterBody } from './afterBody.ts';
+import { AfterBody, type FaultedRun } from './afterBody.ts';
 import { watchClientFailures } from './clientFailures.ts';
 import { ClientWatch } from './clientWatch.ts';
 import { type UsualTraffic, Floods } from './floods.ts';
@@ -45,7 +45,8 @@ import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remar
 import type { Started } from '../../sweep/recoveryJudge.ts';
 import { resultsOf } from '../../sweep/wire.ts';
 import type { CallAnswer, RepeatedFunction } from '../../sweep/laterCalls.ts';
-import { comesAfterBody } from '../../sweep/outages.ts';
+import { type PlannedOutage, comesAfterBody } from '../../sweep/outages.ts';
+import type { SqlLog } from '../database/sqlLog.ts';
 import { CallWaits } from './callWaits.ts';
 import { limitSettling } from './limitSettling.ts';
 
@@ -57,6 +58,8 @@ export interface SweepTarget {
   readonly baseline: UsualRecovery | null;
   /** Set if an outage comes after the body, because it was too early for a connection in the previous run. */
   readonly isLate?: true;
+  /** The outages after the body that may follow this one in the same world. */
+  readonly following?: readonly PlannedOutage[];
 }
 
 /** The calls of `sim.everyFault` that a dry run skips. */
@@ -74,6 +77,7 @@ interface SweepParts {
   readonly tasks: Tasks;
   readonly programs: ScriptPrograms;
   readonly runner: RunnerState;
+  readonly sql: SqlLog;
 }
 
 /** A call of `sim.everyFault` in the run without a fault. */
@@ -181,6 +185,7 @@ export class EveryFault {
   private readonly tasks: Tasks;
   private readonly programs: ScriptPrograms;
   private readonly runner: RunnerState;
+  private readonly sql: SqlLog;
   private readonly target: SweepTarget | null;
   private readonly skip: Skip | null;
   private readonly later: readonly LaterWork[];
@@ -189,11 +194,12 @@ export class EveryFault {
   private readonly functions: RepeatedFunction[] = [];
   /** Waits until the run's fault is over. */
   private finishFault: ((clock: RoundClock) => Promise<void>) | null = null;
+  private stopWatchingFloods: (() => void) | null = null;
   private count = 0;
   private isRunning = false;
 
   constructor(
-    { harness, tasks, programs, runner }: SweepParts,
+    { harness, tasks, programs, runner, sql }: SweepParts,
     run: { readonly target?: SweepTarget; readonly skip?: Skip; readonly later: readonly LaterWork[] },
   ) {
     this.harness = harness;
@@ -201,6 +207,7 @@ export class EveryFault {
     this.tasks = tasks;
     this.programs = programs;
     this.runner = runner;
+    this.sql = sql;
     this.target = run.target ?? null;
     this.skip = run.skip ?? null;
     this.later = run.later;
@@ -278,7 +285,7 @@ export class EveryFault {
       );
       return afterBody.begin(functions, null);
     }
-    const { baseline, call, fault } = target;
+    const { baseline, fault } = target;
     if (round === null || finishFault === null || !this.hasInjected || this.whyVoid !== null) return;
     const hasCrashed = escaped === 'uncaught' && !isAssertion(error);
     const isStuck = this.floods.hasEnded || (this.isRunning && error instanceof ScenarioError);
@@ -296,17 +303,26 @@ export class EveryFault {
         );
       return;
     }
-    const killed = killedMachineOf(fault);
     keepComparedValues(error);
-    afterBody.begin(functions, {
-      baseline,
-      ...{ round, call, waits: this.waits, clients: this.clients },
-      started: this.startedIn(round),
-      killedTask: killed === null || this.programs.runsOn(killed) ? null : killed,
+    afterBody.begin(functions, this.faultedRun({ ...target, baseline }, round, this.startedIn(round), finishFault));
+  }
+
+  /** `prepare` resolves when the round can catch up with its outage, if that is postponed. */
+  private faultedRun(
+    target: SweepTarget & { readonly baseline: UsualRecovery },
+    round: Round,
+    started: Started,
+    prepare: (clock: RoundClock) => Promise<void>,
+  ): FaultedRun {
+    const [{ harness, programs, afterBody }, { baseline, call, fault }] = [this, target];
+    const killed = killedMachineOf(fault);
+    return {
+      ...{ baseline, round, call, started, waits: this.waits, clients: this.clients },
+      killedTask: killed === null || programs.runsOn(killed) ? null : killed,
       finish: async (clock, during) => {
-        await finishFault(clock);
         if (round.isPostponed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-        const awaitPrograms = this.programs.allowExits(round.outage?.programs ?? []);
+        await prepare(clock);
+        const awaitPrograms = programs.allowExits(round.outage?.programs ?? []);
         await round.catchUp(clock, during);
         if (round.whyVoid === null) await awaitPrograms();
         if (round.isPostponed && round.whyVoid === null && !comesAfterBody(fault))
@@ -314,7 +330,24 @@ export class EveryFault {
         this.whyVoid = round.whyVoid;
         return this.whyVoid === null;
       },
-    });
+      next: () => {
+        const [next, ...following] = target.following ?? [];
+        // The migration of a program that starts again would make wrong SQL look like a probe.
+        if (next === undefined || this.sql.mistakes(String).length > 0) return null;
+        programs.forbidExits();
+        this.watchFloods(call);
+        const later = new Round(this.loop.run, next);
+        later.stop();
+        later.isPostponed = true;
+        return this.faultedRun({ ...target, fault: next, following }, later, started, async () => {});
+      },
+    };
+  }
+
+  /** The backlog that is allowed grows from now on. */
+  private watchFloods({ peak }: SweptCall): void {
+    this.stopWatchingFloods?.();
+    this.stopWatchingFloods = this.floods.watch([peak], 'after the fault, a client');
   }
 
   private noteEnd(): void {
@@ -519,7 +552,7 @@ export class EveryFault {
     const { harness, loop } = this;
     this.round = round;
     harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
-    this.floods.watch([call.peak], 'after the fault, a client');
+    this.watchFloods(call);
     loop.afterEachTurn(() => {
       if (harness.failure === null && !harness.hasResumed) this.whyVoid = round.whyVoid;
       if (this.whyVoid !== null) throw new ScenarioError(this.whyVoid);

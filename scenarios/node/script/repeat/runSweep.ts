@@ -1,6 +1,5 @@
 /** Runs a body again for each fault that its run without a fault has planned, and passes on the failures. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
-import { failuresOf } from '../../../../sim/run/failures.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { SweepPlan, Trial } from '../../sweep/sweepPlan.ts';
 import {
@@ -26,13 +25,14 @@ import { printLine, progressPrinter } from './sweepOutput.ts';
 import { firstRun } from './firstRun.ts';
 import { type Remark, notJudged, notTried, remarkLines } from '../../sweep/remarks.ts';
 import { sourceLineOf } from '../body/commandOrigins.ts';
-import type { RecoveryFailure } from '../everyFault/afterBody.ts';
-import { comesAfterBody, isAway } from '../../sweep/outages.ts';
+import type { CallsSeen, RecoveryFailure } from '../everyFault/afterBody.ts';
+import { type PlannedOutage, comesAfterBody, isAway } from '../../sweep/outages.ts';
 import { growthLines } from '../../sweep/growth.ts';
 import { outageLines } from '../../sweep/outageTable.ts';
 import { outageRowOf } from '../everyFault/outageRow.ts';
 import type { OutageRow } from '../../../../sim/model/results/testActions.ts';
 import { FailedFaults } from './failedFaults.ts';
+import { canShareWorld, nextTurns, passedIn, turnsOf, violatesInvariant } from './sharedWorld.ts';
 import { causeOf, foundLine } from './foundFailure.ts';
 
 const REASONS_MAX = 3;
@@ -67,6 +67,8 @@ interface Attempt {
   readonly verdict: 'void' | 'passed' | 'accepted' | 'failed';
   readonly result: ScriptResult;
   readonly trial: FailedTrial;
+  /** Set for an outage after which the run has gone on with another. The rest of `result` is about the last. */
+  readonly survived?: CallsSeen | undefined;
 }
 
 /** A fault of a seed, with the value of `FAULTLINE_FAULT` that repeats it. */
@@ -74,6 +76,13 @@ type NumberedTarget = SweepTarget & { readonly number: number };
 
 /** The runs of one fault. An outage that was too early for a connection has a second, after the body. */
 type Attempts = readonly [first: Attempt, late?: Attempt];
+
+/** What one world has shown of the faults that it was given. */
+interface TurnsDone {
+  readonly judged: readonly (readonly [NumberedTarget, Attempts])[];
+  /** The outages that must be repeated, each in a world of its own. */
+  readonly alone: readonly NumberedTarget[];
+}
 
 const hasFailed = (attempts: Attempts): boolean => attempts.some((one) => one?.verdict === 'failed');
 
@@ -174,11 +183,13 @@ export class Sweeps {
       if (attempts === null) skipped.push(target.fault);
       for (const attempt of attempts ?? []) if (attempt !== undefined) await this.record(attempt, kinds);
       if (attempts === null || attempts[0].verdict === 'void') continue;
-      const [{ verdict, result }, late] = attempts;
+      const [{ verdict, result, survived }, late] = attempts;
       tried.push(target.fault);
       if (isOutage(target.fault))
-        outages.push(outageRowOf(target.fault, late !== undefined && late.verdict !== 'void' ? late.result : result));
-      const { answer } = result.sweep.afterBody;
+        outages.push(
+          outageRowOf(target.fault, late !== undefined && late.verdict !== 'void' ? late.result : result, survived),
+        );
+      const { answer } = survived ?? result.sweep.afterBody;
       this.isUndisturbed &&= isAway(target.fault) ? answer?.problem?.kind === 'hangs' : result.sweep.isUndisturbed;
       hasRejected ||= result.sweep.outcome?.status === 'rejected';
       if (hasFailed(attempts)) continue;
@@ -296,35 +307,73 @@ export class Sweeps {
     targets: readonly NumberedTarget[],
     ended: (result: ScriptResult, fault: number) => void,
   ): AsyncGenerator<readonly [NumberedTarget, Attempts | null]> {
-    const [{ bails, seedCount }, early] = [this.selection, new Map<NumberedTarget, Attempts | null>()];
-    let done = 0;
-    const attempt = async (target: NumberedTarget): Promise<Attempts | null> => {
-      if (bails && this.found.size > 0) return null;
+    const [{ bails, seedCount }, known] = [this.selection, new Map<NumberedTarget, Attempts | null>()];
+    const isShared = ({ fault }: SweepTarget): boolean => comesAfterBody(fault) && canShareWorld(this.setup);
+    let yielded = 0;
+    const attempt = async (turns: readonly NumberedTarget[]): Promise<void> => {
+      const [target, done] = [turns[0] as NumberedTarget, yielded + known.size];
+      if (bails && this.found.size > 0) return void known.set(target, null);
       const failures = this.found.size === 0 ? '' : `, ${counted(this.found.size, 'kind')} of failure so far`;
       // A seed that fails is the last.
       const seedsLeft = this.found.size === 0 ? seedCount - this.totals.seeds : 1;
       const line = `seed ${seed}, ${done} of ${counted(targets.length, 'fault')} tried${failures}`;
-      this.showProgress(line, seedsLeft * targets.length - done++);
-      const first = await this.attempt(seed, target, ended);
-      // A second outage in the same run could undo the first.
-      const isTooEarly = target.baseline !== null && first.result.sweep.round?.isTooEarly === true;
-      if (!isTooEarly || first.verdict === 'void' || first.verdict === 'failed') return [first];
-      return [first, await this.attempt(seed, { ...target, isLate: true }, ended)];
+      this.showProgress(line, seedsLeft * targets.length - done);
+      const { judged, alone } = await this.attemptTurns(seed, turns, ended);
+      for (const [one, attempts] of judged) known.set(one, attempts);
+      for (const one of alone) await attempt([one]);
     };
-    for (const target of this.history.among(targets, ({ fault }) => fault)) early.set(target, await attempt(target));
-    for (const target of targets) {
-      yield [target, early.get(target) ?? (await attempt(target))];
-      early.delete(target);
+    for (const target of this.history.among(targets, ({ fault }) => fault)) {
+      await attempt([target]);
+      // Its row in the table of outages must come from the same world as usual.
+      if (isShared(target) && known.get(target)?.[0].verdict === 'passed') known.delete(target);
+    }
+    for (const [index, target] of targets.entries()) {
+      const turns = isShared(target) ? turnsOf(target, targets.slice(index)) : [target];
+      while (!known.has(target)) await attempt(nextTurns(turns, (one) => known.has(one)));
+      yield [target, known.get(target) ?? null];
+      known.delete(target);
+      yielded++;
     }
   }
 
-  /** Makes one run with a fault. It passes the run to `ended`, or else prints its failure if that is of a new kind. */
-  private async attempt(
+  /** Makes one run with the first of the faults, and with as many of the others as it can take. */
+  private async attemptTurns(
     seed: number,
-    target: NumberedTarget,
+    turns: readonly NumberedTarget[],
     ended: (result: ScriptResult, fault: number) => void,
-  ): Promise<Attempt> {
-    const result = await runScript(this.setup, seed, { faults: null, target, isShown: this.only !== undefined });
+  ): Promise<TurnsDone> {
+    const [target, ...others] = turns as [NumberedTarget, ...NumberedTarget[]];
+    const run = (own: SweepTarget): Promise<ScriptResult> =>
+      runScript(this.setup, seed, { faults: null, target: own, isShown: this.only !== undefined });
+    const result = await run({ ...target, following: others.map(({ fault }) => fault as PlannedOutage) });
+    const { afterBody, round } = result.sweep;
+    if (afterBody.survived.length === 0) {
+      const first = this.attemptOf(target, result, ended);
+      // A second outage in the same run could undo the first.
+      const isTooEarly = target.baseline !== null && round?.isTooEarly === true;
+      if (!isTooEarly || first.verdict === 'void' || first.verdict === 'failed')
+        return { judged: [[target, [first]]], alone: [] };
+      const late = { ...target, isLate: true } as const;
+      return { judged: [[target, [first, this.attemptOf(late, await run(late), ended)]]], alone: [] };
+    }
+    const [begun, count] = [turns.slice(0, afterBody.survived.length + 1), passedIn(result)];
+    if (count === begun.length) ended(result, target.number);
+    const judged = begun.slice(0, count).map((one, index): TurnsDone['judged'][number] => {
+      this.accepted.judge({ ...one, redact: result.redact, hasInjected: true, hasRecorded: false }, null);
+      return [
+        one,
+        [{ verdict: 'passed', result, trial: { ...one, ...UNJUDGED }, survived: afterBody.survived[index] }],
+      ];
+    });
+    return { judged, alone: begun.slice(count) };
+  }
+
+  /** Judges a run with one fault. It passes the run to `ended`, or else prints its failure if that is of a new kind. */
+  private attemptOf(
+    target: NumberedTarget,
+    result: ScriptResult,
+    ended: (result: ScriptResult, fault: number) => void,
+  ): Attempt {
     const isVoid = result.sweep.whyVoid !== null;
     const trial = { ...target, ...(isVoid ? UNJUDGED : this.judge(target, result)) };
     if (!isVoid && result.failure !== null && trial.acceptance !== 'accepted') {
@@ -338,7 +387,8 @@ export class Sweeps {
   }
 
   /** Takes from a run what the report needs. */
-  private async record({ verdict, result, trial }: Attempt, kinds: FailureList): Promise<void> {
+  private async record({ verdict, result, trial, survived }: Attempt, kinds: FailureList): Promise<void> {
+    if (survived !== undefined) return;
     const { failure, hasBodyEnded, sweep } = result;
     if (sweep.whyVoid !== null) return this.countVoid(trial, sweep.whyVoid);
     if (verdict === 'failed') return kinds.add(result, trial);
@@ -369,9 +419,7 @@ export class Sweeps {
         acceptance = own;
       }
     }
-    // A body that has thrown may have ended before the steps of its scenario's plan.
-    const isViolated = (): boolean => failuresOf(result.report).some(({ kind }) => kind !== 'entry');
-    if (acceptance === 'accepted' && result.failure?.isInvariant !== true && isViolated())
+    if (acceptance === 'accepted' && result.failure?.isInvariant !== true && violatesInvariant(result))
       acceptance = this.accepted.judge(
         run,
         Object.assign(result, { failure: invariantFailure(result.report) }).failure,

@@ -208,7 +208,7 @@ const scenarioFor = (setup: ScriptSetup, seed: number, rerun?: Rerun): ResolvedS
  * Whether the servers are known to stay as they are while nothing happens. A bug, in the engine or in a real server, may
  * show only after many ordinary commands, so their runs are not shortened.
  */
-const isTrusted = ({ servers: { bugs = [], realServers } }: ScriptSetup): boolean =>
+export const isTrusted = ({ servers: { bugs = [], realServers } }: ScriptSetup): boolean =>
   bugs.length === 0 && realServers === undefined;
 
 const warmUp = (run: InteractiveRun, setup: ScriptSetup): void => {
@@ -257,7 +257,10 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const programs = new ScriptPrograms(harness, tasks);
   const databases = new ScriptDatabases(loop, tasks);
   const later = rerun?.later ?? laterWorkIn(setup, run.world.kernel.seed);
-  const sweep = new EveryFault({ harness, tasks, programs, runner: setup.runner }, { ...rerun, later });
+  const sweep = new EveryFault(
+    { harness, tasks, programs, runner: setup.runner, sql: databases.log },
+    { ...rerun, later },
+  );
   const [sometimes, mistakes] = [new Map<string, boolean>(), new Mistakes(harness, setup)];
   const replay = (): RunReport => replayOf(run, setup);
   const steps = new TestSteps(() => run.nowMicros, redactor);
