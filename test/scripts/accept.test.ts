@@ -57,7 +57,7 @@ describe('an entry', () => {
 
   test.for<[unknown, RegExp]>([
     [{ fault: 'replyLost' }, /accept\[0\]\.reason: is required and must be text/],
-    [{ ...TWICE, script: 'incr' }, /accept\[0\]\.script: must be the start of a SHA-1/],
+    [{ ...TWICE, script: 'return 1' }, /accept\[0\]\.script: must be the name of a script, or the start/],
     [{ ...TWICE, reason: ' ' }, /accept\[0\]\.reason: must be a text that is not blank/],
     [{ ...TWICE, fault: 'replylost' }, /accept\[0\]\.fault: .*replyLost/],
     [{ ...TWICE, at: 'INCR n 1' }, /accept\[0\]\.at: expected a command and at most one key pattern/],
@@ -259,7 +259,7 @@ describe('the list of failures', () => {
     };
     const error = await failureOf(body, { saveTo: folder.path });
     expect(error.message.split('\n').length).toBeLessThan(90);
-    expect(error.message).toMatch(/\n2\. replyLost at INCR zg.*the rare one.*45 more failures are not shown/s);
+    expect(error.message).toMatch(/\n2\. replyLost at INCR zg.*the rare one.*44 more failures are not shown/s);
     expect(printedEntries(wholeReportOf(error))).toHaveLength(50);
     expect(failuresOf(error).filter(({ recording }) => existsSync(recording ?? ''))).toHaveLength(50);
     expect((await failureOf(counting([], keys.slice(0, 6)))).message).toMatch(/1 more failure is not.*\n.*saveTo/);

@@ -52,7 +52,9 @@ export const listedFailureOf = async (
 
 /** Evaluates the entries of `accept` that a report prints. */
 export const printedEntries = (message: string): AcceptedFailure[] =>
-  new Function(`return [${[...message.matchAll(/^ +To accept: +(\{.*)$/gm)].map(([, entry]) => entry).join('')}]`)();
+  new Function(
+    `return [${[...message.matchAll(/^ +(?:To accept:)? +(\{.* reason: 'TODO' \},)$/gm)].map(([, entry]) => entry).join('')}]`,
+  )();
 
 /** Returns the path of the recording of a test's first failure. */
 export const recordingOf = (error: Error): string =>

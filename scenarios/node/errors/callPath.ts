@@ -6,6 +6,13 @@ const FILE = /(?:file:\/\/|\/|[A-Za-z]:\\).+?(?=:\d+:\d+\)?$)/;
 
 const isOwn = (frame: string): boolean => isFaultlineFile(FILE.exec(frame)?.[0] ?? '');
 
+/** Removes the frames of Faultline from the error's stack. */
+export const withoutOwnFrames = (error: Error): Error => {
+  const stack = error.stack?.replace(/\n +at .*(?=(?:\n +at .*)*$)/g, (frame) => (isOwn(frame) ? '' : frame));
+  Reflect.defineProperty(error, 'stack', { value: stack, writable: true, configurable: true });
+  return error;
+};
+
 /**
  * Returns the user's lines in an error's stack, innermost first, as `file:line`. They end where Faultline called that
  * code, because the frames beyond depend on whether it has awaited anything yet.

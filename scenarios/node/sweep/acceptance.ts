@@ -41,10 +41,12 @@ const matches = (at: string, { name, keys }: Subject): boolean => matchedKey(pat
 
 const scriptOf = (trial: Trial): string | null => (isOutage(trial) ? null : (trial.command.sent?.hash ?? null));
 
+const scriptNameOf = (trial: Trial): string | undefined => (isOutage(trial) ? undefined : trial.command.scriptName);
+
 export const covers = ({ fault, at, script, fromMs }: AcceptedFault, trial: Trial): boolean =>
   (fault ?? trial.fault) === trial.fault &&
   (at === undefined || isOutage(trial) || subjectsOf(trial.command).some((one) => matches(at, one))) &&
-  (script === undefined || scriptOf(trial)?.startsWith(script) === true) &&
+  (script === undefined || script === scriptNameOf(trial) || scriptOf(trial)?.startsWith(script) === true) &&
   (fromMs === undefined || (trial.forMs ?? 0) >= fromMs);
 
 /**
@@ -70,10 +72,12 @@ export const narrowestFault = (faults: readonly Trial[], all: readonly Trial[]):
     ...(!isOutage(first) && { at: narrowestAt(atCommands(faults), atCommands(all)) }),
   };
   const [covered, script] = [all.filter((one) => covers(wide, one)), scriptOf(first)];
+  const [others, name] = [covered.filter((one) => scriptOf(one) !== script), scriptNameOf(first)];
+  const isNamed = name !== undefined && !others.some((one) => covers({ script: name }, one));
   const fromMs = Math.min(...faults.map(({ forMs = 0 }) => forMs));
   return {
     ...wide,
-    ...(script !== null && covered.some((one) => scriptOf(one) !== script) && { script: script.slice(0, HASH_LENGTH) }),
+    ...(script !== null && others.length > 0 && { script: isNamed ? name : script.slice(0, HASH_LENGTH) }),
     ...(covered.some(({ forMs = 0 }) => forMs < fromMs) && { fromMs }),
   };
 };

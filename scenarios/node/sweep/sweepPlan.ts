@@ -32,7 +32,7 @@ export interface AcceptedFailure {
   readonly fault?: SweepFault;
   /** The commands at which it may, as a pattern of `sim.atCommand`. Default: all. An outage takes none. */
   readonly at?: string;
-  /** The start of the SHA-1 of the command's Lua script. Default: any. */
+  /** The name that the client has for the command's Lua script, or the start of its SHA-1. Default: any. */
   readonly script?: string;
   /** The shortest delay, pause or restart with which it may. Default: any. */
   readonly fromMs?: number;
@@ -76,8 +76,8 @@ const ENTRY = record(
     fault: FREE_TEXT,
     at: PATTERN,
     script: predicateField(
-      'the start of a SHA-1',
-      (value) => typeof value === 'string' && /^[\da-f]{1,40}$/.test(value),
+      'the name of a script, or the start of its SHA-1',
+      (value) => typeof value === 'string' && /^[\w$.-]+$/.test(value),
     ),
     fromMs: integer(1),
     error: predicateField(
@@ -138,6 +138,8 @@ export interface SweptCommand {
   readonly label: string;
   /** Null for a message. */
   readonly sent: SentCommand | null;
+  /** The name that its client has for its Lua script, if any. */
+  readonly scriptName?: string | undefined;
   /** Absent if the command was sent before the round. */
   readonly request: Passage | undefined;
   readonly reply: Passage | undefined;
@@ -174,6 +176,8 @@ export interface SweepTargets {
   mayPause(machine: string): boolean;
   mayKill(machine: string): boolean;
   isProgram?(machine: string): boolean;
+  /** The names of Lua scripts by their SHA-1. */
+  readonly scriptNames?: ReadonlyMap<string, string>;
   /** Returns the source lines that led to a command. Absent if the clients run in other processes. */
   linesOf?(command: SentCommand): readonly string[];
   /** Returns the pattern by which a fault finds the command in other rounds, if the keys of real clients vary. */
@@ -183,7 +187,7 @@ export interface SweepTargets {
 /** What a plan needs of the round without a fault. */
 export type SweptRound = Pick<Round, 'world' | 'own' | 'passages' | 'isLosable' | 'isHit'>;
 
-const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
+const commandsOf = (passages: readonly Passage[], { scriptNames }: SweepTargets): readonly SweptCommand[] => {
   const groups = Map.groupBy(passages, (passage) => passage.command ?? passage);
   // MULTI is described by the transaction that it begins, which the next EXEC of its connection has.
   const execs = new Map<object, Passage>();
@@ -198,7 +202,7 @@ const commandsOf = (passages: readonly Passage[]): readonly SweptCommand[] => {
       const patterns = whole.subjects.map((subject) => patternFor(subject));
       const shape = JSON.stringify([machine, sent?.name, sent?.hash, patterns, kindOfReply(reply?.reply)]);
       const label = passageLabel({ ...whole, command: sent });
-      return { machine, label, sent, request, reply, shape, whole };
+      return { machine, label, sent, request, reply, shape, whole, scriptName: scriptNames?.get(sent?.hash ?? '') };
     })
     .toReversed();
 };
@@ -259,7 +263,7 @@ const applies = (fault: CommandFault, command: SweptCommand, round: SweptRound, 
 export const planSweep = (round: SweptRound, options: EveryFaultOptions, targets: SweepTargets): SweepPlan => {
   const { kinds = KINDS, lengthsMs = LENGTHS_MS, repeats = REPEATS } = options;
   const lengths = [...new Set(lengthsMs.map(Math.round))].sort((left, right) => left - right);
-  const commands = commandsOf(round.own);
+  const commands = commandsOf(round.own, targets);
   const groups = groupBy(commands, (command) => likenessOf(command, targets));
   const chosen = new Set(groups.flatMap((alike) => chosenOf(alike, repeats)));
   const leftOut = new Map<string, number>();

@@ -33,6 +33,10 @@ export const someText = (items: readonly string[]): string => {
 export const commandText = ({ command: { sent, label } }: PlannedFault): string =>
   sent === null ? `a message on ${label}` : label;
 
+/** Like `commandText`, with the name of its script if the client has one. */
+export const namedCommandText = (fault: PlannedFault): string =>
+  `${commandText(fault)}${fault.command.scriptName === undefined ? '' : ` (script ${fault.command.scriptName})`}`;
+
 /** Says what the fault does. `length` describes its length, if it has one. */
 export const faultSentence = (planned: PlannedFault, length: string = lengthText(planned.forMs ?? 0)): string => {
   const { machine, command } = planned;

@@ -17,6 +17,7 @@ import { append } from '../../../../sim/applications/observedCommand.ts';
 import { isHandshake } from '../../../../sim/world/client/commands/appCommands.ts';
 import { withLongStacks } from '../../runtime/longStacks.ts';
 import { userFrames } from '../../runtime/userFrames.ts';
+import { ScriptNames } from './scriptNames.ts';
 
 /** The number of latest calls whose stacks are kept. */
 const STACKS_MAX = 10_000;
@@ -94,6 +95,7 @@ const pair = (entries: readonly CommandEntry[], calls: readonly ClientCall[]): P
 
 export class CommandOrigins {
   readonly log: ActionLog;
+  readonly scriptNames: ScriptNames = new ScriptNames();
   private readonly calls: Map<string, ClientCall[]> = new Map();
   /** The calls of HTTP requests, by their machine and time. */
   private readonly requests: Map<string, ClientCall> = new Map();

@@ -10,7 +10,7 @@ import { currentProcess } from '../../loop/context.ts';
 import type { EventLoop } from '../../loop/eventLoop.ts';
 import type { ClientEvents, TrafficHooks } from '../../loop/loopHooks.ts';
 import type { ScriptProcess } from '../../loop/scriptProcess.ts';
-import { type ClientCall, CommandOrigins } from './commandOrigins.ts';
+import { type ClientCall, CommandOrigins, commandsIn } from './commandOrigins.ts';
 
 /** Receives the promise of a command, with the first argument of the client's method. */
 type CallListener = (promise: unknown, command: unknown, client?: object) => void;
@@ -66,6 +66,7 @@ export class Traffic implements TrafficHooks {
 
   called(promise: unknown, command: unknown, client: object): void {
     this.latestCalls.push(promise);
+    this.origins.scriptNames.add(client, commandsIn(Object(command) as object, false)[0] ?? []);
     this.announce(promise, command, client);
   }
 

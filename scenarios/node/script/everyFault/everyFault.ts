@@ -531,6 +531,7 @@ export class EveryFault {
       mayPause,
       mayKill,
       isProgram: (machine) => machine !== caller && this.programs.isRunningOn(machine),
+      scriptNames: this.harness.traffic.origins.scriptNames.byHash,
       linesOf: (command) => callPath(call.origins.originOf(command)),
     });
     if (plan.seen === 0)
@@ -551,6 +552,7 @@ export class EveryFault {
   private watch(round: Round, { fault, call }: SweepTarget): void {
     const { harness, loop } = this;
     this.round = round;
+    this.programs.hideStartUp();
     harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));
     this.watchFloods(call);
     loop.afterEachTurn(() => {

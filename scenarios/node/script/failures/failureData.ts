@@ -1,4 +1,5 @@
 /** The failures of a `simulate()` test as data, for reporters and scripts. */
+import { withoutOwnFrames } from '../../errors/callPath.ts';
 import type { SweepFault } from '../../sweep/sweepPlan.ts';
 
 /** One way in which a test has failed. Its texts are redacted. */
@@ -28,8 +29,8 @@ export interface SimulateError extends Error {
   readonly failures: readonly TestFailure[];
 }
 
-/** The property is not enumerable, so that test runners do not print the failures twice. */
+/** Completes the error of a test. The property is not enumerable, so that test runners do not print the failures twice. */
 export const withFailures = (error: Error, failures: readonly TestFailure[]): Error => {
   Reflect.defineProperty(error, 'failures', { value: failures, writable: true, configurable: true });
-  return error;
+  return withoutOwnFrames(error);
 };

@@ -16,6 +16,7 @@ import { regressionCall } from './regressionCall.ts';
 import { toldTest } from './toldTest.ts';
 import { type ClientAdvice, adviceFor } from '../everyFault/clientAdvice.ts';
 import type { FailedTrial, FailureList } from '../repeat/runSweep.ts';
+import { causeOf } from '../repeat/foundFailure.ts';
 import { messagesWithOtherSeed } from '../repeat/otherSeed.ts';
 import { comesAfterBody, isAway } from '../../sweep/outages.ts';
 
@@ -37,6 +38,10 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> 
   /** Whether the test runner has recorded the failure, so that it cannot be accepted. */
   readonly isRecorded: boolean;
   readonly error: unknown;
+  /** Is equal for the failures of one assertion or invariant. */
+  readonly signature: string | null;
+  /** Is equal if their messages also differ only in numbers and IDs. */
+  readonly cause: string;
   /** The source line of the command. */
   readonly line: string | undefined;
   /** What the client and the function did after the fault, or null if the fault never began. */
@@ -119,6 +124,8 @@ const failureKindOf = (
     isSlow: result.sweep.afterBody.slowCall !== null,
     isRecorded: result.runner.hasRecorded,
     error,
+    signature: signatureOf(result),
+    cause: causeOf(result),
     line: sent === null ? undefined : sourceLineOf(call.origins.originOf(sent)),
     sequel:
       round !== null && hasInjected
@@ -129,7 +136,7 @@ const failureKindOf = (
             round.isPostponed && !comesAfterBody(fault) ? POSTPONED : '',
           ]
         : null,
-    actions: isFirst ? (told?.actions ?? []) : [],
+    actions: isFirst ? result.log.withoutStartUp(told?.actions ?? []) : [],
     saved: told && saveRecording(setup, result, told.test, number),
   };
 };

@@ -1,7 +1,6 @@
 /** Builds the error of a test that passes without a fault, but fails with some faults of `sim.everyFault`. */
-import { groupBy } from '../../../../sim/base/groupBy.ts';
 import { actionLines } from '../../io/actionText.ts';
-import { HASH_LENGTH, entryText, messageShape, narrowestFault } from '../../sweep/acceptance.ts';
+import { HASH_LENGTH, entryText, narrowestFault } from '../../sweep/acceptance.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { PlannedFault, Trial } from '../../sweep/sweepPlan.ts';
 import {
@@ -11,6 +10,7 @@ import {
   faultSentence,
   lengthText,
   listText,
+  namedCommandText,
   outageSentence,
   outageText,
   sweptText,
@@ -26,13 +26,14 @@ import { BODY_MACHINE } from '../body/tasks.ts';
 import { runVariables } from '../testRunner/runName.ts';
 import { shardSlug } from '../repeat/shard.ts';
 import { adviceParagraphs } from './adviceText.ts';
+import { type FailureGroup, groupFailures } from './failureGroups.ts';
 import type { FailureKind } from './failureKind.ts';
 import type { Sweeps } from '../repeat/runSweep.ts';
 import { remarkLines } from '../../sweep/remarks.ts';
 import { MissingCommandError } from '../../errors/errorKinds.ts';
 
 const LABEL_WIDTH = 11;
-/** The number of failures that the error describes. */
+/** The number of groups that the error describes, and of the failures that it names in each. */
 const SHOWN_MAX = 5;
 const ACCEPT_LINE =
   'To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.';
@@ -47,21 +48,24 @@ const REGRESSION_LINES: readonly string[] = [
   "sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').",
 ];
 
-/** Names a script by its hash if the sweep has another one with the same first key. */
-const scriptText = ({ command: { label, sent } }: PlannedFault, all: readonly PlannedFault[]): string =>
-  sent?.hash && all.some(({ command }) => command.label === label && command.sent?.hash !== sent.hash)
+/** Names a script without a name by its hash, if the sweep has another one with the same first key. */
+const scriptText = ({ command: { label, sent, scriptName } }: PlannedFault, all: readonly PlannedFault[]): string =>
+  scriptName === undefined &&
+  sent?.hash &&
+  all.some(({ command }) => command.label === label && command.sent?.hash !== sent.hash)
     ? ` (script ${sent.hash.slice(0, HASH_LENGTH)})`
     : '';
 
-const headingOf = ({ faults, line }: FailureKind, all: readonly PlannedFault[]): string => {
+const headingOf = ({ faults, line, number }: FailureKind, { all }: Swept): string => {
   const [first] = faults as [Trial];
-  if (isOutage(first)) return listText(faults.filter(isOutage).map(outageText), 'and');
+  if (isOutage(first)) return `${listText(faults.filter(isOutage).map(outageText), 'and')} (fault ${number})`;
   const others = new Set(atCommands(faults).map(({ command }) => command)).size - 1;
   return [
-    `${first.fault} at ${commandText(first)}${scriptText(first, all)}`,
+    `${first.fault} at ${namedCommandText(first)}${scriptText(first, atCommands(all))}`,
     first.machine === BODY_MACHINE ? '' : ` of '${first.machine}'`,
     line === undefined ? '' : `, ${line}`,
     others === 0 ? '' : `, and at ${others} more like it`,
+    ` (fault ${number})`,
   ].join('');
 };
 
@@ -69,6 +73,10 @@ const row = (label: string, text: string): string => `${`${label}:`.padEnd(LABEL
 
 const RECORDED_SENTENCE =
   'the test runner has already recorded this failure, as it does for expect.soft and snapshots.';
+
+/** Returns a labelled row, and the rows that continue it. */
+const rows = (label: string, texts: readonly string[]): readonly string[] =>
+  texts.map((text, index) => (index === 0 ? row(label, text) : `${' '.repeat(LABEL_WIDTH)} ${text}`));
 
 /** What the entries of `accept` must tell apart. */
 interface Swept {
@@ -99,7 +107,8 @@ const entriesOf = (
     },
   );
 
-const acceptLines = (kind: FailureKind, swept: Swept): readonly string[] => {
+const acceptLines = (group: FailureGroup, swept: Swept): readonly string[] => {
+  const [kind] = group;
   const { acceptance, isRecorded } = kind;
   if (isRecorded)
     return [
@@ -111,7 +120,10 @@ const acceptLines = (kind: FailureKind, swept: Swept): readonly string[] => {
     : 'An entry of accept has this fault, but another error.';
   return [
     ...(acceptance === 'otherError' ? [otherError] : []),
-    ...entriesOf(kind, swept).map((entry) => row('To accept', `${entry},`)),
+    ...rows(
+      'To accept',
+      [...new Set(group.flatMap((one) => entriesOf(one, swept)))].map((entry) => `${entry},`),
+    ),
   ];
 };
 
@@ -124,37 +136,42 @@ const storyOf = (faults: readonly Trial[]): readonly string[] => {
   return [faultSentence(first, listText(lengths, 'or'))];
 };
 
-const kindLines = (setup: FailureSetup, kind: FailureKind, swept: Swept, seed: number): readonly string[] => {
-  const {
-    faults,
-    number,
-    sequel,
-    messages: [{ text: message }, ...unrecovered],
-    error,
-    saved,
-  } = kind;
-  const place = sourceLineOf(error);
+/** Describes the first failure of a group, and names the others. */
+const groupLines = (group: FailureGroup, swept: Swept): readonly string[] => {
+  const [kind, ...others] = group;
+  const { faults, sequel, error, saved } = kind;
+  const [[{ text: message }, ...unrecovered], place] = [kind.messages, sourceLineOf(error)];
   return [
     ...(sequel === null ? ['The fault never began.'] : [...storyOf(faults), ...sequel]),
     row('Failure', `${shortened(message)}${place === undefined ? '' : ` (${place})`}`),
     ...unrecovered.map(({ text }) => row('Afterwards', shortened(text))),
-    row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
+    ...rows(
+      'Also with',
+      others.map((other) => headingOf(other, swept)),
+    ),
     row('As a test', kind.regression),
-    ...(sequel === null ? [] : acceptLines(kind, swept)),
-    saved === null
-      ? ''
-      : row('Recording', saved.file === undefined ? `not saved: ${saved.problem}` : viewCommand(setup, saved.file)),
+    ...(sequel === null ? [] : acceptLines(group, swept)),
+    saved?.problem === undefined ? '' : row('Recording', `not saved: ${saved.problem}`),
   ].filter((line) => line !== '');
 };
 
-/** If not all can be shown, each message comes once before any comes again. The first failure stays first. */
-const inShownOrder = (kinds: readonly FailureKind[]): readonly FailureKind[] => {
-  if (kinds.length <= SHOWN_MAX) return kinds;
-  const groups = groupBy(kinds, ({ messages }) => messageShape(messages[0].text));
-  const ranks = new Map(groups.flatMap((group) => group.map((kind, rank) => [kind, rank] as const)));
-  return kinds.toSorted(
-    (left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0) || left.number - right.number,
-  );
+const sectionsOf = (groups: readonly FailureGroup[], swept: Swept): readonly (readonly string[])[] =>
+  groups.map((group, index) => {
+    const mark = `${index + 1}. `;
+    return [
+      mark + headingOf(group[0], swept),
+      ...groupLines(group, swept).map((line) => ' '.repeat(mark.length) + line),
+    ];
+  });
+
+/** Says how to repeat and view the failures, with the first as the example. */
+const repeatLines = (setup: FailureSetup, kinds: readonly FailureKind[], seed: number): readonly string[] => {
+  const [{ number, saved }, isOnly] = [kinds[0] as FailureKind, kinds.length === 1];
+  return [
+    ...(isOnly ? [] : [`These lines are for fault ${number}. For another fault, replace that number.`]),
+    row('Repeat', `run the test with ${runVariables({ seed, fault: number })}`),
+    ...(saved?.file === undefined ? [] : [row('Recording', viewCommand(setup, saved.file))]),
+  ];
 };
 
 const dataOf = (kind: FailureKind, swept: Swept, seed: number): readonly TestFailure[] => {
@@ -191,23 +208,17 @@ export const explainSweep = async (
   setup: FailureSetup,
   sweeps: Sweeps,
   found: readonly FailureKind[],
-  { seed, redact }: ScriptResult,
+  { seed, redact, origins }: ScriptResult,
 ): Promise<Error> => {
-  const [kinds, { tried, excused, elsewhere, skipped, shard }, { files }] = [inShownOrder(found), sweeps, setup];
+  const [groups, { tried, excused, elsewhere, skipped, shard }, { files }] = [groupFailures(found), sweeps, setup];
+  const kinds = groups.flat();
   for (const { saved } of kinds)
     if (saved?.file !== undefined && sweeps.outages.length > 0) addOutages(saved.file, sweeps.outages, { redact });
   // Headings and entries of `accept` must also tell a fault from those that were not tried here.
   const all = [...tried, ...elsewhere, ...skipped];
   const swept = { all, kinds };
   const failed = kinds.reduce((sum, { faults }) => sum + faults.length, 0);
-  const sections = kinds.map((kind, index) => {
-    const mark = `${index + 1}. `;
-    return [
-      mark + headingOf(kind, atCommands(all)),
-      ...kindLines(setup, kind, swept, seed).map((line) => ' '.repeat(mark.length) + line),
-    ];
-  });
-  const ways = kinds.length === failed ? '' : `, in ${counted(kinds.length, 'way')}`;
+  const ways = groups.length === failed ? '' : `, in ${counted(groups.length, 'way')}`;
   const which = tried.length === 1 ? 'this fault' : `${failed} of ${sweptText(tried)}${ways}`;
   const accepted = excused.size === 0 ? '' : ` It accepts ${counted(excused.size, 'other failure')}.`;
   const opening = [
@@ -221,7 +232,10 @@ export const explainSweep = async (
     found.some(({ isSlow, advice }) => isSlow && advice.every(({ symptom }) => symptom !== 'slow'))
       ? DEADLINE_LINES
       : [],
-    actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:'),
+    actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:').map((line) =>
+      origins.scriptNames.named(line),
+    ),
+    repeatLines(setup, kinds, seed),
     [
       ...(kinds.some((kind) => entriesOf(kind, swept).length > 0) ? [ACCEPT_LINE] : []),
       ...(kinds.some(({ faults }) => atCommands(faults).length > 0) ? REGRESSION_LINES : []),
@@ -232,9 +246,16 @@ export const explainSweep = async (
   ];
   const report = { seed, extension: 'txt', part: shard && shardSlug(shard) } as const;
   const save = (): Saved | null =>
-    files && trySaving(() => files.write(report, redact(paragraphsText([...opening, ...sections, ...ending])), redact));
-  const rest = kinds.length > SHOWN_MAX ? restLines(kinds.length - SHOWN_MAX, save()) : [];
+    files &&
+    trySaving(() =>
+      files.write(report, redact(paragraphsText([...opening, ...sectionsOf(groups, swept), ...ending])), redact),
+    );
+  const shown = groups
+    .slice(0, SHOWN_MAX)
+    .map(([first, ...others]): FailureGroup => [first, ...others.slice(0, SHOWN_MAX - 1)]);
+  const hidden = kinds.length - shown.flat().length;
+  const rest = hidden > 0 ? restLines(hidden, save()) : [];
   const failures = kinds.flatMap((kind) => dataOf(kind, swept, seed));
-  const text = paragraphsText([...opening, ...sections.slice(0, SHOWN_MAX), rest, ...ending]);
+  const text = paragraphsText([...opening, ...sectionsOf(shown, swept), rest, ...ending]);
   return withFailures(withText(kinds[0]?.error, text), failures);
 };

@@ -5,7 +5,7 @@
  * in pieces, or before it became known.
  */
 import { withoutAnsi } from '../../../../sim/base/text/withoutAnsi.ts';
-import type { LoggedLine } from '../../../../sim/model/results/testActions.ts';
+import type { LoggedLine, TestAction } from '../../../../sim/model/results/testActions.ts';
 import { escapeControls } from '../../io/language.ts';
 import type { TestSteps } from '../body/testSteps.ts';
 import { startOf } from '../../../../sim/base/text/bytesText.ts';
@@ -31,7 +31,9 @@ interface Line {
 
 const cut = (text: string): string => (text.length > STORED_LENGTH_MAX ? `${startOf(text, STORED_LENGTH_MAX)}…` : text);
 
-const shapeOf = ({ source, text }: Line): string => `${source} ${text.replace(TIMESTAMP, '')}\n`;
+export const withoutTimes = (text: string): string => text.replace(TIMESTAMP, '');
+
+const shapeOf = ({ source, text }: Line): string => `${source} ${withoutTimes(text)}\n`;
 
 /** Returns the user's line in a printed stack. Its file URL may be one that no path stands for. */
 const placeOf = ({ text }: Line, steps: TestSteps): string | undefined => {
@@ -104,6 +106,8 @@ export class MachineLog {
 export class ProgramLog {
   private readonly now: () => number;
   private readonly machines: MachineLog[] = [];
+  /** When each machine's program was first ready. */
+  private readonly readyAt: Map<string | null, number> = new Map();
   private count = 0;
 
   constructor(now: () => number) {
@@ -114,6 +118,19 @@ export class ProgramLog {
     const log = new MachineLog((source, text) => ({ number: this.count++, machine, at: this.now(), source, text }));
     this.machines.push(log);
     return log;
+  }
+
+  noteReady(machine: string): void {
+    this.readyAt.set(machine, this.now());
+  }
+
+  /** Hides the lines of each program's first start, also where a later start repeats them. */
+  withoutStartUp(actions: readonly TestAction[]): readonly TestAction[] {
+    const keyOf = ({ kind, machine, text }: TestAction): string | null =>
+      kind === 'log' ? `${machine} ${withoutTimes(text as string)}` : null;
+    const usual = new Set(actions.filter(({ machine, at }) => at <= (this.readyAt.get(machine) ?? -1)).map(keyOf));
+    usual.delete(null);
+    return actions.map((action) => (usual.has(keyOf(action)) ? { ...action, isShown: false } : action));
   }
 
   /** Returns the lines of all programs, in the order in which they began. */

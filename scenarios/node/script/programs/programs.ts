@@ -55,6 +55,11 @@ export class ScriptPrograms {
     return () => Promise.all(ends.map((end) => end?.()));
   }
 
+  /** Keeps what the running programs have printed at their start out of errors. */
+  hideStartUp(): void {
+    for (const supervisor of this.supervisors.values()) supervisor.hidesStartUp = true;
+  }
+
   /** Undoes `allowExits`. */
   forbidExits(): void {
     for (const supervisor of this.supervisors.values()) supervisor.forbidExits();
@@ -87,6 +92,7 @@ export class ScriptPrograms {
     for (const secret of certainSecretsOf(options.env ?? {})) applications.secrets.redactor.add(secret);
     supervisor.start({ code: await inOrder(caller, () => codeOf(file, options.mocks)), env });
     await supervisor.ready();
+    this.log.noteReady(machine);
     return supervisor.view;
   }
 

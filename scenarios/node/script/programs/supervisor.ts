@@ -12,7 +12,7 @@ import type { StartOptions, StartedProgram } from '../body/simulation.ts';
 import type { Tasks } from '../body/tasks.ts';
 import { redactText } from '../body/testSteps.ts';
 import { Program, type ProgramExit, type ProgramSetup } from '../../loop/program/program.ts';
-import type { MachineLog } from './programLog.ts';
+import { type MachineLog, withoutTimes } from './programLog.ts';
 import { guardModule } from '../../loop/intercept/clients.ts';
 import { failedAssertionIn } from '../../../../sim/applications/crashes.ts';
 import type { Harness } from '../body/harness.ts';
@@ -40,6 +40,9 @@ export class Supervisor {
   readonly view: StartedProgram;
   /** Whether a kill is followed by a restart. */
   restartsAfterKill = false;
+  /** Whether an error leaves out the lines of the first start, because the test passes with them. */
+  hidesStartUp = false;
+  private startUp: ReadonlySet<string> | null = null;
   /** While Redis is `away`, the program may exit, and stays down. Once it is `back`, it may exit, and starts again. */
   private redis: 'away' | 'back' | null = null;
   private readonly harness: Harness;
@@ -112,6 +115,7 @@ export class Supervisor {
     return new Promise((resolve) =>
       loop.when(isReady, () => {
         cancel();
+        this.startUp ??= new Set(this.output.map(withoutTimes));
         resolve();
       }),
     );
@@ -187,6 +191,7 @@ export class Supervisor {
     const [{ loop }, { output, simulated }] = [this.harness, this];
     const { redactor } = loop.run.world.applications.secrets;
     const lines = output
+      .filter((line) => !this.hidesStartUp || this.startUp?.has(withoutTimes(line)) !== true)
       .slice(-LINES_SHOWN)
       .map((line) => redactText(redactor, line))
       .map((line) => `\n  ${line.length > SHOWN_LENGTH_MAX ? `${line.slice(0, SHOWN_LENGTH_MAX)}…` : line}`);

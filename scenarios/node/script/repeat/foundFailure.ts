@@ -4,7 +4,7 @@ import { escapeControls } from '../../io/language.ts';
 import { messageShape } from '../../sweep/acceptance.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { Trial } from '../../sweep/sweepPlan.ts';
-import { commandText, outageText } from '../../sweep/sweepText.ts';
+import { namedCommandText, outageText } from '../../sweep/sweepText.ts';
 import type { ScriptResult } from '../run/runScript.ts';
 import { runVariables } from '../testRunner/runName.ts';
 import { signatureOf } from './diagnose.ts';
@@ -18,7 +18,7 @@ export const causeOf = (result: ScriptResult): string => {
 };
 
 export const foundLine = (result: ScriptResult, trial: Trial, fault: number): string => {
-  const name = isOutage(trial) ? outageText(trial) : `${trial.fault} at ${commandText(trial)}`;
+  const name = isOutage(trial) ? outageText(trial) : `${trial.fault} at ${namedCommandText(trial)}`;
   const message = summaryOf(result.failure?.error, result, MESSAGE_LENGTH_MAX);
   return escapeControls(`${result.redact(name)} fails: ${message} (${runVariables({ seed: result.seed, fault })})`);
 };

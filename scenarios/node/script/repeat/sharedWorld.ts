@@ -10,7 +10,8 @@ import type { SweepTarget } from '../everyFault/everyFault.ts';
 import { type ScriptResult, type ScriptSetup, isTrusted } from '../run/runScript.ts';
 
 /** The loss of all data could erase what a faulty server or a step of the scenario has done to it. */
-export const canShareWorld = (setup: ScriptSetup): boolean => isTrusted(setup) && setup.scenario.plan.length === 0;
+export const canShareWorld = (setup: ScriptSetup): boolean =>
+  isTrusted(setup) && Array.isArray(setup.scenario.plan) && setup.scenario.plan.length === 0;
 
 const isEmptied = ({ fault }: SweepTarget): boolean => fault.fault === 'emptied';
 

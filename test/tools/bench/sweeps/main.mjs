@@ -11,7 +11,7 @@ import { join } from 'node:path';
 const [root, name, ...flags] = process.argv.slice(2);
 const { simulate } = createRequire(join(root, 'package.json'))('faultline/test');
 const isStrict = flags.includes('--strict');
-/** The kinds that 1.0.0 has too. */
+/** The kinds that a client with its default options survives. */
 const OPTIONS = {
   kinds: ['requestLost', 'replyLost', 'delayed', 'paused', 'killed', 'primaryLost'],
   ...(flags.includes('--no-recovery') && { recovery: false }),
@@ -38,7 +38,6 @@ const jobs = async (deployment) => {
 
 const service = async () => {
   const machines = ['web-1', 'web-2'];
-  // Every response is read, because 1.0.0 fails a body whose unread response is collected as garbage.
   const get = async (url, cookie = '') => {
     const response = await fetch(url, { headers: { cookie } });
     return { status: response.status, text: await response.text() };
