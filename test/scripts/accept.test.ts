@@ -237,6 +237,7 @@ describe('the list of failures', () => {
       command: 'SET payment',
       sourceLine: line,
       errorLine: line,
+      regression: expect.stringMatching(/^await sim\.atCommand\('SET payment', 'requestLost'/),
       accept: expect.stringMatching(/^\{ fault: 'requestLost', at: 'SET payment'/),
     };
     expect(failuresOf(error)).toEqual([

@@ -172,7 +172,7 @@ test.for(applications)('an application that $defect fails with exactly its fault
   const error = await failureOf(bodyOf(application, false), { seeds: [application.seed] });
   // One failure stands for both down and frozen.
   const headings = (error as SimulateError).failures.map(({ fault }) => fault);
-  const found = new Set([...headings, ...(/^\d\. down and frozen$/m.test(error.message) ? ['frozen'] : [])]);
+  const found = new Set([...headings, ...(/^\d\. down and frozen \(/m.test(error.message) ? ['frozen'] : [])]);
   expect([...found].sort(), error.message).toEqual(DEFECTS[application.defect]?.exposedBy);
 });
 

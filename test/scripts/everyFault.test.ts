@@ -392,44 +392,25 @@ describe('the report', () => {
     expect(error.message.replace(/\.ts:\d+/g, '.ts:N').replaceAll(/view .*/g, 'view FILE')).toMatchInlineSnapshot(`
       "expected '-2' to be '-1' // Object.is equality
 
-      With seed 1, the test passes without a fault, but fails with 7 of 16 faults at 4 commands, in 4 ways.
+      With seed 1, the test passes without a fault, but fails with 7 of 16 faults at 4 commands, in 2 ways.
 
-      1. replyLost at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N
+      1. replyLost at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N (fault 5)
          The connection was reset before any reply of the transaction arrived.
          The client sent it again; it ran twice.
          The function resolved.
          Failure:    expected '-2' to be '-1' // Object.is equality (test/scripts/everyFault.test.ts:N)
-         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=5
          As a test:  await sim.atCommand('MULTI', 'replyLost');
          To accept:  { fault: 'replyLost', at: 'DECR stock', error: /^expected '-2' to be '-1' \\/\\/ Object\\.is equality$/, reason: 'TODO' },
-         Recording:  npx --no -- faultline view FILE
 
-      2. delayed at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N
+      2. delayed at MULTI (DECR stock, GET x), test/scripts/everyFault.test.ts:N (fault 7)
          The network held the command for 3 s or 40 s, while other connections kept working.
          The function resolved.
          Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
-         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=7
+         Also with:  delayed at EXEC (DECR stock, GET x), test/scripts/everyFault.test.ts:N (fault 11)
+                     delayed at EVAL lease, test/scripts/everyFault.test.ts:N (fault 15)
          As a test:  await sim.atCommand('MULTI', 'delayed', { forMs: 3000 });
          To accept:  { fault: 'delayed', at: 'DECR stock', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
-         Recording:  npx --no -- faultline view FILE
-
-      3. delayed at EXEC (DECR stock, GET x), test/scripts/everyFault.test.ts:N
-         The network held the command for 3 s or 40 s, while other connections kept working.
-         The function resolved.
-         Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
-         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=11
-         As a test:  await sim.atCommand('EXEC', 'delayed', { forMs: 3000 });
-         To accept:  { fault: 'delayed', at: 'DECR stock', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
-         Recording:  npx --no -- faultline view FILE
-
-      4. delayed at EVAL lease, test/scripts/everyFault.test.ts:N
-         The network held the command for 3 s or 40 s, while other connections kept working.
-         The function resolved.
-         Failure:    expected +0 to be 1 // Object.is equality (test/scripts/everyFault.test.ts:N)
-         Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=15
-         As a test:  await sim.atCommand('EVAL lease', 'delayed', { forMs: 3000 });
-         To accept:  { fault: 'delayed', at: 'EVAL lease', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
-         Recording:  npx --no -- faultline view FILE
+                     { fault: 'delayed', at: 'EVAL lease', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
 
       What the test did in the first of these:
         0.798 s  test → n1  SET lease mine PX 1000 → OK  (test/scripts/everyFault.test.ts:N)
@@ -442,6 +423,10 @@ describe('the report', () => {
         0.994 s  test → n1  EVAL 6d7943… 1 lease → OK  (test/scripts/everyFault.test.ts:N)
         1.024 s  test → n1  GET stock → "-2"  (test/scripts/everyFault.test.ts:N)
         1.024 s  failure    expected '-2' to be '-1' // Object.is equality  (test/scripts/everyFault.test.ts:N)
+
+      These lines are for fault 5. For another fault, replace that number.
+      Repeat:     run the test with FAULTLINE_SEED=1 FAULTLINE_FAULT=5
+      Recording:  npx --no -- faultline view FILE
 
       To keep a known failure, paste its entry into sim.everyFault(fn, { accept: [ … ] }), and give the reason.
       In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,
@@ -511,8 +496,8 @@ describe('the report', () => {
       const result = await sim.everyFault(work, { kinds: ['delayed'], lengthsMs: [200] });
       expect(result.status === 'fulfilled' && result.value[1]).toBeLessThan(100);
     });
-    expect(message.match(/^\d\. .*/gm)).toEqual(
-      [0, 1].map((index) => `${index + 1}. delayed at INCR n of 'b', test/scripts/everyFault.test.ts:${first + index}`),
+    expect(message.match(/delayed at .*(?= \(fault)/g)).toEqual(
+      [0, 1].map((index) => `delayed at INCR n of 'b', test/scripts/everyFault.test.ts:${first + index}`),
     );
     expect(message).toContain("sim.atCommand('INCR n', 'delayed', { machine: 'b', forMs: 200 })");
   });

@@ -1,12 +1,9 @@
 /** Tests `sim.everyFault` with generated programs whose vulnerable commands are known. */
-import { mkdtempDisposableSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Simulation } from '../../scenarios/api/test.ts';
+import type { SimulateError, Simulation } from '../../scenarios/api/test.ts';
 import { SEED } from '../support/seed.ts';
 import { fewerInCi } from '../support/tiers.ts';
-import { AT_COMMANDS, failureOf, run, wholeReportOf } from './helpers.ts';
+import { AT_COMMANDS, failureOf, run } from './helpers.ts';
 import { type Program, bodyOf, generatePrograms, optionsOf, vulnerablePairs } from './vulnerablePrograms.ts';
 
 /** Only `killedBefore` finds the bug of this program, which must not depend on the generator's choices. */
@@ -21,10 +18,13 @@ const PAYMENT: Program = {
 const programs = [...generatePrograms(SEED, fewerInCi(120, 8)), PAYMENT];
 const sweep = (sim: Simulation, work: () => unknown) => sim.everyFault(work, AT_COMMANDS);
 
-/** Returns the arguments of the `sim.atCommand` lines in a report. */
-const printedCalls = (message: string) =>
-  [...message.matchAll(/await sim\.atCommand\((.*)\);/g)].map(
-    ([, args]) => new Function(`return [${args}]`)() as Parameters<Simulation['atCommand']>,
+/** Returns the arguments of the calls of `sim.atCommand` that repeat the failures. */
+const regressionCalls = (error: Error) =>
+  [...new Map((error as SimulateError).failures.map((one) => [one.faultNumber, one.regression])).values()].map(
+    (code) =>
+      new Function(`return [${/^await sim\.atCommand\((.*)\);$/.exec(code ?? '')?.[1]}]`)() as Parameters<
+        Simulation['atCommand']
+      >,
   );
 
 test.for(programs)(
@@ -33,8 +33,7 @@ test.for(programs)(
     const expected = vulnerablePairs(program);
     const body = bodyOf(program, false, sweep);
     if (expected.length === 0) return expect(run(body, optionsOf(program))).resolves.toBeUndefined();
-    using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-oracle-'));
-    const calls = printedCalls(wholeReportOf(await failureOf(body, { ...optionsOf(program), saveTo: folder.path })));
+    const calls = regressionCalls(await failureOf(body, optionsOf(program)));
     const pairs = calls.map(([pattern, fault, options]) => [pattern, fault, options?.forMs].join(' ').trim());
     expect(pairs.sort()).toEqual(expected);
 

@@ -52,6 +52,6 @@ test('a client that spins after a restart is ended within seconds', async () => 
     },
     { shared: ['counts'] },
   );
-  expect(message).toMatch(/floods the server.*1\. restarted for 8 s.*2\. restarted for 120 s/s);
+  expect(message).toMatch(/floods the server.*1\. restarted for 8 s.*Also with: +restarted for 120 s/s);
   expect(Math.max(...counts)).toBeLessThan(20_000);
 });

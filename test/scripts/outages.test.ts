@@ -179,9 +179,9 @@ describe('which outages are tried', () => {
       { deployment: deployment as never },
     );
     expect(error.message).toContain('fails with 2 of 4 faults (4 outages)');
-    expect(error.message.match(/^\d\. .*/gm)).toEqual([
-      '1. restarted for 8 s, in the group of queue',
-      '2. restarted for 120 s, in the group of queue',
+    expect(error.message.match(/restarted.*\(fault \d\)/g)).toEqual([
+      'restarted for 8 s, in the group of queue (fault 3)',
+      'restarted for 120 s, in the group of queue (fault 4)',
     ]);
   });
 

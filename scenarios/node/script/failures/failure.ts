@@ -154,7 +154,12 @@ export const explainFailure = async (
       ...saveLines(setup, saved),
     ],
   ];
-  const found = { message: failureText(error, shown), errorLine: sourceLineOf(error) ?? null, accept: null };
+  const found = {
+    message: failureText(error, shown),
+    errorLine: sourceLineOf(error) ?? null,
+    accept: null,
+    regression: null,
+  };
   return withFailures(withText(error, paragraphsText(paragraphs)), [
     { seed, fault: null, faultNumber: null, command: null, sourceLine: null, ...found, recording: saved?.file ?? null },
   ]);

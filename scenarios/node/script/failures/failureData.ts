@@ -19,6 +19,8 @@ export interface TestFailure {
   readonly errorLine: string | null;
   /** The narrowest entry of the option `accept` for it, as JavaScript, or null if it cannot be accepted. */
   readonly accept: string | null;
+  /** The call of `sim` that repeats the fault in a regression test, as JavaScript, or null without a fault. */
+  readonly regression: string | null;
   /** The path of the recording, or null if none is saved. */
   readonly recording: string | null;
 }

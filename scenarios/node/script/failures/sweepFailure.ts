@@ -44,7 +44,7 @@ const DEADLINE_LINES: readonly string[] = [
   "its retries. Calls that you abandon stay in the client's queue. If the caller should wait, pass withinMs: Infinity.",
 ];
 const REGRESSION_LINES: readonly string[] = [
-  'After sim.atCommand, run your function with Promise.allSettled. Before the assertions,',
+  'In a regression test, arm the fault, and run your function with Promise.allSettled. Before the assertions,',
   "sleep for the fault's forMs, if it has one, and await sim.heal() and sim.wait('healthy').",
 ];
 
@@ -179,7 +179,7 @@ const dataOf = (kind: FailureKind, swept: Swept, seed: number): readonly TestFai
   const [first] = faults as [Trial];
   const failure = {
     ...{ seed, fault: first.fault, faultNumber: number, command: isOutage(first) ? null : commandText(first) },
-    ...{ sourceLine: line ?? null, recording: saved?.file ?? null },
+    ...{ sourceLine: line ?? null, regression: kind.regression, recording: saved?.file ?? null },
   };
   const entries = entriesOf(kind, swept);
   return messages.map(({ text }, index) => ({
