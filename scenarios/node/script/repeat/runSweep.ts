@@ -34,8 +34,9 @@ import type { OutageRow } from '../../../../sim/model/results/testActions.ts';
 import { FailedFaults } from './failedFaults.ts';
 import { canShareWorld, nextTurns, passedIn, turnsOf, violatesInvariant } from './sharedWorld.ts';
 import { causeOf, foundLine } from './foundFailure.ts';
+import type { Share } from './share.ts';
 
-const REASONS_MAX = 3;
+export const REASONS_MAX = 3;
 const REASON_LENGTH_MAX = 60;
 
 const UNDISTURBED = notTried('the handling of errors, since no call of a client failed while the function ran');
@@ -72,10 +73,10 @@ interface Attempt {
 }
 
 /** A fault of a seed, with the value of `FAULTLINE_FAULT` that repeats it. */
-type NumberedTarget = SweepTarget & { readonly number: number };
+export type NumberedTarget = SweepTarget & { readonly number: number };
 
 /** The runs of one fault. An outage that was too early for a connection has a second, after the body. */
-type Attempts = readonly [first: Attempt, late?: Attempt];
+export type Attempts = readonly [first: Attempt, late?: Attempt];
 
 /** What one world has shown of the faults that it was given. */
 interface TurnsDone {
@@ -104,23 +105,23 @@ export class Sweeps {
   /** The number of the one fault to try, if `FAULTLINE_FAULT` is set. */
   private readonly only: number | undefined;
   private readonly selection: RunSelection;
-  private readonly history: FailedFaults;
+  readonly history: FailedFaults;
   /** The first fault of each kind of failure, by its cause. */
   private readonly found: Map<string, Trial> = new Map();
-  private readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
+  readonly totals = { seeds: 0, passed: 0, accepted: 0, rejected: 0, planned: 0, elsewhere: 0 };
   /** The number of runs that showed nothing, by their fault and the reason. */
-  private readonly voids: Map<
+  readonly voids: Map<
     string,
     { readonly what: string; readonly why: string; readonly isAtCommands: boolean; count: number }
   > = new Map();
   /** What the runs have left open, by its text. */
-  private readonly remarks: Map<string, Remark> = new Map();
+  readonly remarks: Map<string, Remark> = new Map();
   /** The source lines at which accepted failures have ended the body. */
-  private readonly endings: Set<string> = new Set();
+  readonly endings: Set<string> = new Set();
   /** The first reasons with which the function rejected. They may show a bug that the assertions overlook. */
-  private readonly reasons: Set<string> = new Set();
+  readonly reasons: Set<string> = new Set();
   /** Whether the clients have hidden every fault from the function. */
-  private isUndisturbed = true;
+  isUndisturbed = true;
   private plans: readonly SweepPlan[] = [];
   private planned = 0;
   private growth: readonly string[] = [];
@@ -162,6 +163,7 @@ export class Sweeps {
     clean: ScriptResult,
     ended: (result: ScriptResult, fault: number) => void,
     kinds: FailureList,
+    share: Share = (lists, attemptAll) => attemptAll(lists.own),
   ): Promise<void> {
     const { only, shard, totals } = this;
     const { seed } = clean;
@@ -179,7 +181,8 @@ export class Sweeps {
       (only === undefined ? isInShard(index) : only === index + 1) ? { ...target, number: index + 1 } : [],
     );
     let hasRejected = false;
-    for await (const [target, attempts] of this.attemptAll(seed, own, ended)) {
+    const lists = { seed, own, tried, excused, outages, elsewhere };
+    for await (const [target, attempts] of share(lists, (some) => this.attemptAll(seed, some, ended))) {
       if (attempts === null) skipped.push(target.fault);
       for (const attempt of attempts ?? []) if (attempt !== undefined) await this.record(attempt, kinds);
       if (attempts === null || attempts[0].verdict === 'void') continue;
