@@ -90,6 +90,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/node/script/run',
   'scenarios/node/script/repeat',
   'scenarios/node/script/failures',
+  'scenarios/node/script/division',
   'scenarios/node/runner',
   'scenarios/node/real',
   'scenarios/node/live',

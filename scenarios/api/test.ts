@@ -16,17 +16,20 @@ import { isShape } from '../authoring/shapes.ts';
 import { withVersions } from '../authoring/topologies.ts';
 import { checkBinaryNames } from '../node/binary/binaries.ts';
 import { currentProcess } from '../node/loop/context.ts';
-import { NO_GAPS, addGaps, untriedSql } from '../node/script/database/sqlGaps.ts';
+import { untriedSql } from '../node/script/database/sqlGaps.ts';
 import { type FailureSetup, explainFailure } from '../node/script/failures/failure.ts';
 import { TestFiles } from '../node/script/failures/testFiles.ts';
 import { interceptTests } from '../node/script/run/interceptTests.ts';
 import { awaitRealConnections } from '../node/loop/intercept/realConnections.ts';
 import { OutsideState } from '../node/script/outside/outsideState.ts';
-import type { ScriptResult } from '../node/script/run/runScript.ts';
 import { type RunSelection, selectRuns } from '../node/script/repeat/runSelection.ts';
 import { withoutSecretsIn } from '../node/script/run/scriptSecrets.ts';
 import type { Simulation } from '../node/script/body/simulation.ts';
 import { Sweeps } from '../node/script/repeat/runSweep.ts';
+import { RunTally } from '../node/script/repeat/runTally.ts';
+import { Division } from '../node/script/division/division.ts';
+import { runAsPart } from '../node/script/division/runAsPart.ts';
+import { partJob } from '../node/script/division/messages.ts';
 import { explainSweep } from '../node/script/failures/sweepFailure.ts';
 import { BODY_MACHINE } from '../node/script/body/tasks.ts';
 import { RunnerState } from '../node/script/testRunner/runnerState.ts';
@@ -182,38 +185,34 @@ const runSeeds = async (
   setup: FailureSetup,
   selection: RunSelection,
   { onOutages }: SimulateOptions,
+  mayDivide: boolean,
 ): Promise<void> => {
   await awaitRealConnections();
   setup.files?.remove(selection.replaces);
-  let sqlGaps = NO_GAPS;
-  const [sometimes, sweeps] = [new Map<string, boolean>(), new Sweeps(setup, selection)];
-  const ended = (result: ScriptResult, fault?: number): void => {
-    const run = { seed: result.seed, ...(fault !== undefined && { fault }) };
-    sqlGaps = addGaps(sqlGaps, result.sqlGaps);
-    if (result.failure === null) setup.runner.pass(run);
-    else setup.runner.excuse(run);
-    for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
-  };
+  const [tally, sweeps] = [new RunTally(setup.runner), new Sweeps(setup, selection)];
+  using division = mayDivide ? new Division(setup, selection, sweeps, tally) : undefined;
   let passedSeed: number | null = null;
   for (const seed of sweeps.seeds()) {
     const result = await sweeps.begin(seed);
     if (result.failure !== null) throw await explainFailure(setup, result, passedSeed);
-    ended(result);
+    tally.add(result);
     const failures = new FailureKinds(setup);
-    await sweeps.run(result, ended, failures);
+    await sweeps.run(result, tally.add, failures, division?.share);
     if (result.sweep.hasBegun) onOutages?.(sweeps.outages, seed);
     if (failures.size > 0) throw await explainSweep(setup, sweeps, failures.all, result);
     passedSeed ??= seed;
   }
   setup.outside.check();
+  // `onOutages` has had the rows of all seeds.
+  if ((await division?.confirm()) === false) return runSeeds(setup, selection, {}, false);
   setup.runner.finish();
-  const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
+  const never = [...tally.sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
   if (selection.judgesAccept && !sweeps.isPartial) sweeps.accepted.checkAllMatched();
   if (never.length > 0 && selection.judgesSometimes && !sweeps.isPartial)
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,
     );
-  sweeps.pass([...untriedSql(sqlGaps), ...setup.outside.remarks()]);
+  sweeps.pass([...untriedSql(tally.sqlGaps), ...setup.outside.remarks()]);
 };
 
 /**
@@ -235,8 +234,9 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
   if (currentProcess() !== undefined) throw new ScenarioError('simulate: cannot be called inside the body of another');
   const selection = selectRuns(options.seeds ?? 1);
   const setup = setupOf(options, body);
+  const job = partJob();
   await setup.runner
-    .during(() => runSeeds(setup, selection, options))
+    .during(() => (job === undefined ? runSeeds(setup, selection, options, true) : runAsPart(setup, selection, job)))
     .catch((error: unknown) => Promise.reject(withoutSecretsIn(error, setup)));
 };
 

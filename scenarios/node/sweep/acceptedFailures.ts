@@ -48,6 +48,8 @@ interface Use {
   state: 'untried' | 'tried' | 'matched';
 }
 
+export type EntryStates = ReadonlyMap<string, Use['state']>;
+
 export interface StaleEntry extends Use {
   readonly state: 'untried' | 'tried';
 }
@@ -101,6 +103,19 @@ export class AcceptedFailures {
     if (matching.length === 0)
       return covering.some(({ entry }) => entry.fault !== undefined) ? 'otherError' : 'unlisted';
     return run.hasRecorded ? 'refused' : 'accepted';
+  }
+
+  /** How far each entry has come, by a key that is the same in every process. */
+  get states(): EntryStates {
+    return new Map([...this.uses].map(([key, { state }]) => [key, state]));
+  }
+
+  /** Adds what another process has found out about the same entries. */
+  merge(states: EntryStates): void {
+    for (const [key, use] of this.uses) {
+      const state = states.get(key) ?? 'untried';
+      if (use.state !== 'matched' && state !== 'untried') use.state = state;
+    }
   }
 
   /** The entries that have matched no failure. The bug that one names could return unseen. */

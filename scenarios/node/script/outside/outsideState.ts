@@ -133,15 +133,19 @@ export class OutsideState {
     throw withText(this.#failure.error, this.problem);
   }
 
+  /** Names the collectors that runs have changed, apart from those in `shared`. */
+  collectors(): readonly string[] {
+    return textsOf(this.#unshared(this.#reach.written.changes()));
+  }
+
   /** Returns what a pass leaves open. */
   remarks(): readonly Remark[] {
     if (!hasInspector()) return [notJudged("state outside the body, since that needs Node's inspector")];
-    const collectors = textsOf(this.#unshared(this.#reach.written.changes()));
     const files = [...new Set(this.#reach.hiddenSelves.values())].map(shownPath);
     const remark = (start: string, list: readonly string[]): readonly Remark[] =>
       list.length === 0 ? [] : [notJudged(`${start} ${listText(list, 'and')}`)];
     return [
-      ...remark('what all runs have collected in', collectors),
+      ...remark('what all runs have collected in', this.collectors()),
       ...remark('what all runs share in', this.shared),
       ...remark("the state that an arrow function reaches through 'this' in", files),
     ];

@@ -11,6 +11,7 @@ export interface FileSubject extends RunName {
 }
 
 export interface RunSelection {
+  /** It can be iterated again, as for a divided sweep that is repeated. */
   readonly seeds: Iterable<number>;
   readonly seedCount: number;
   /** Whether `seeds` has this one. */
@@ -36,9 +37,11 @@ const integerVariable = (name: string, min: number): number | undefined => {
   return Number(text);
 };
 
-function* seedsFrom(first: number, count: number): Generator<number> {
-  for (let index = 0; index < count; index++) yield first + index;
-}
+const seedsFrom = (first: number, count: number): Iterable<number> => ({
+  *[Symbol.iterator]() {
+    for (let index = 0; index < count; index++) yield first + index;
+  },
+});
 
 /** Every shard makes the run without a fault, so all replace its recording. */
 const isOfShard = (shard: SweepShard, { seed, fault, extension, part }: FileSubject): boolean =>

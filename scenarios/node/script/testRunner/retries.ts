@@ -14,6 +14,8 @@ interface Attempts {
 
 /** One call of `simulate` in one attempt of a test. */
 export interface AttemptedCall {
+  /** The number of calls that the attempt has made before it. */
+  readonly position: number;
   noteFailure(error: unknown): void;
   /** Throws the failure of the same call in an earlier attempt, if there was one. */
   checkEarlier(): void;
@@ -30,6 +32,7 @@ export const attemptCall = (test: object, attempt: number): AttemptedCall => {
   const { failures } = Object.assign(attempts, { latest: attempt, calls: position + 1 });
   byTest.set(test, attempts);
   return {
+    position,
     noteFailure: (error) => void (failures.has(position) || failures.set(position, error)),
     checkEarlier: () => {
       if (failures.has(position)) throw withText(failures.get(position), RETRY_LINE);

@@ -57,6 +57,11 @@ export class RunnerState {
   );
   readonly #attempt: AttemptedCall | undefined =
     this.#test && attemptCall(this.#test, this.#runner.tests.attempt(this.#test));
+  /** The runner's own object for the test, and how often the test has called `simulate` before. */
+  readonly caller: { readonly test: object; readonly position: number } | undefined = this.#test &&
+    this.#attempt && { test: this.#test, position: this.#attempt.position };
+  /** The real time that the latest run has taken. */
+  lastRunMs = 0;
   #calling: CallingTest | undefined;
   #isOver = false;
   readonly #calls = new DifferingCalls();
@@ -102,7 +107,9 @@ export class RunnerState {
         expectations.undo();
       };
       let softErrors: readonly unknown[] = [];
+      const startMs = performance.now();
       const value = await run().finally(() => (softErrors = expectations.end()));
+      this.lastRunMs = performance.now() - startMs;
       this.checkTest();
       // A body that is ended for its mock of the clock cannot remove it, and it would fail all later tests.
       if (hasFakeTimers()) mocks.undo();

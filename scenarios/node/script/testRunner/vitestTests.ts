@@ -4,6 +4,8 @@ import { type RunnerTests, testContext, trackAssignments } from './testContext.t
 
 /** A file, suite or test of Vitest. */
 export interface VitestTask {
+  /** The ID of its file, followed by its position there, as in `-1234_0_2`. */
+  readonly id?: string;
   readonly name?: string;
   readonly suite?: VitestTask;
   readonly file?: VitestTask;
@@ -32,6 +34,7 @@ export interface VitestTask {
 interface WorkerState {
   /** The test or suite that Vitest has started or returned to last. */
   readonly current?: VitestTask;
+  readonly providedContext?: Readonly<Record<string, unknown>>;
   readonly config?: { readonly experimental?: { readonly viteModuleRunner?: boolean } };
 }
 
@@ -40,6 +43,9 @@ const workerState = (): WorkerState | undefined => Reflect.get(globalThis, '__vi
 export const isLoadedByNode = (): boolean => workerState()?.config?.experimental?.viteModuleRunner === false;
 
 export const isVitest = (): boolean => workerState() !== undefined;
+
+/** Returns all that the configuration and the global setup have provided for `inject`. */
+export const providedByVitest = (): Readonly<Record<string, unknown>> => workerState()?.providedContext ?? {};
 
 /** Returns the exports of `vitest`. */
 export const vitestApi = (): { readonly vi?: object; onTestFinished(hook: () => void): void } | undefined =>
