@@ -214,7 +214,7 @@ export const apiPage = (): string => {
     'Most tests need only these names:',
     essentials(entries),
     `Entry points: ${[...entries.keys()].map((entry) => link(code(entry), entry)).join(', ')}. ` +
-      "`import 'faultline/vitest'` exports nothing and adds the matchers to Vitest's `expect`. " +
+      "`import 'faultline/vitest'` adds the matchers to Vitest's `expect`, and that module exports the plugin [`shardSweeps`](simulate.md#among-cores). " +
       '[library.md](library.md) is the guide, and [json.md](json.md) lists the fields of reports.',
     "The library's `explore` runs exactly the seeds that you give it. The `explore` command also mutates the plans of interesting runs.",
     `In a browser, ${code(MAIN)} exports only ${names(new Module('scenarios/index.ts').exports().filter(({ isValue }) => isValue))} and types; import the simulator from \`faultline/sim\`.`,
