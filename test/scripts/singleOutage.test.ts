@@ -45,7 +45,8 @@ test.for<[Outage, string]>([
     (underFault: UnderFault): Body =>
     async (sim) => {
       const redis = await connected(keyedUrl(sim), { retryStrategy: () => null, commandTimeout: 1000 });
-      let [outcome, fromMs] = ['skipped', Date.now()];
+      const fromMs = Date.now();
+      let outcome = 'skipped';
       await underFault(sim, () => {
         const when = Date.now() - fromMs > 100_000 ? 'late' : 'early';
         return redis.set('k', 1).then(

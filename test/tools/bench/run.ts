@@ -27,6 +27,7 @@ import { checkBench } from './check.ts';
 import { serverStartBench } from './serverStart.ts';
 import { scriptsBench } from './scripts.ts';
 import { answersBench } from './answers.ts';
+import { shardsBench } from './shards.ts';
 import { shortRunsBench } from './shortRuns.ts';
 
 const { values } = parseFlags({ options: { json: { type: 'boolean', default: false } } });
@@ -71,6 +72,7 @@ const main = async (): Promise<void> => {
     ...scriptsBench(progress),
     await databaseBench(progress),
     ...(await shortRunsBench(progress)),
+    ...shardsBench(progress),
     ...sizeBench(progress),
     busMessageBench(progress),
     linearizabilityBench(progress),

@@ -257,10 +257,8 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const programs = new ScriptPrograms(harness, tasks);
   const databases = new ScriptDatabases(loop, tasks);
   const later = rerun?.later ?? laterWorkIn(setup, run.world.kernel.seed);
-  const sweep = new EveryFault(
-    { harness, tasks, programs, runner: setup.runner, sql: databases.log },
-    { ...rerun, later },
-  );
+  const parts = { harness, tasks, programs, runner: setup.runner, sql: databases.log };
+  const sweep = new EveryFault(parts, { ...rerun, later });
   const [sometimes, mistakes] = [new Map<string, boolean>(), new Mistakes(harness, setup)];
   const replay = (): RunReport => replayOf(run, setup);
   const steps = new TestSteps(() => run.nowMicros, redactor);
