@@ -321,18 +321,19 @@ export class Aof {
     this.rewriteStats.startedUnixSeconds = -1;
   }
 
-  /** Returns the AOF's growth in percent if an automatic rewrite is due, otherwise null. */
-  dueGrowth(): number | null {
+  /** Returns the AOF's growth in percent if an automatic rewrite is due after `moreBytes`, otherwise null. */
+  dueGrowth(moreBytes: number = 0): number | null {
     const { settings, saver } = this.deps;
+    const size = this.currentBytes + moreBytes;
     const percentage = settings.number('auto-aof-rewrite-percentage');
     if (
       this.state !== 'on' ||
       saver.activeKind !== null ||
       percentage === 0 ||
-      this.currentBytes <= settings.number('auto-aof-rewrite-min-size')
+      size <= settings.number('auto-aof-rewrite-min-size')
     )
       return null;
-    const growth = Math.floor((this.currentBytes * 100) / Math.max(1, this.baseBytes)) - 100;
+    const growth = Math.floor((size * 100) / Math.max(1, this.baseBytes)) - 100;
     return growth >= percentage ? growth : null;
   }
 

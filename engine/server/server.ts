@@ -430,6 +430,10 @@ class Server implements DataServerHandle {
     this.persistence.saveIfConfigured();
   }
 
+  forksWithin(withinMs: number, changes: number, aofBytes: number): boolean {
+    return this.persistence.forksWithin(withinMs, changes, aofBytes);
+  }
+
   importingSlots(): readonly number[] {
     return [...(this.clusterMode?.cluster.state.importingFrom.keys() ?? [])];
   }

@@ -24,6 +24,11 @@ export interface DataServerHandle extends ServerHandle {
   saveIfConfigured?(): void;
   /** Returns whether the process is blocked by the final save of its ballast (the scenario's simulated bulk data). */
   isSavingAtExit?(): boolean;
+  /**
+   * Returns whether an automatic save or AOF rewrite is due within `withinMs`, given this many more changes and bytes of
+   * the AOF. It has no effect on the server.
+   */
+  forksWithin?(withinMs: number, changes: number, aofBytes: number): boolean;
   /** Returns whether a FAILOVER command has paused the server's writes. */
   isHandingOver?(): boolean;
   /** Returns whether the server has a child process that it did not start through the Host, as a real binary can. */

@@ -39,10 +39,13 @@ export const completed = <Result>(steps: Generator<unknown, Result>): Result => 
 
 /**
  * A run with applications never ends early, because they have their own timers. Outside clients leave before the
- * recovery phase, but their downtime is measured until its end.
+ * recovery phase, but their downtime is measured until its end. At a declared size, their unknown writes could
+ * start a fork.
  */
 const canEndEarly = ({ scenario, applications: { apps, told } }: World, endsWith: EndsWith): boolean =>
-  (endsWith === 'verdicts' || (endsWith === 'outcome' && scenario.plan.length > 0)) &&
+  (endsWith === 'verdicts'
+    ? scenario.topology.size === undefined
+    : endsWith === 'outcome' && scenario.plan.length > 0) &&
   told.length === 0 &&
   apps.every(({ isOutside }) => isOutside && endsWith === 'verdicts') &&
   isPredictable(scenario.topology);

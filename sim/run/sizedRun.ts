@@ -62,6 +62,7 @@ export class SizedRun {
   private readonly phases: Phases;
   private readonly filling: BallastFillProgress = { missing: 0, refusal: null };
   private readonly extensionMsMax: number;
+  private readonly inSyncMs: number;
 
   /** `phases` must be the world's scenario object, whose phase lengths this class extends in place. */
   constructor(world: World, size: RunSize, phases: Phases) {
@@ -73,6 +74,7 @@ export class SizedRun {
     // Each step that waits for the servers may have to wait for a restart and a full sync.
     const waits = plan.filter(({ when }) => 'afterSyncs' in when && when.afterSyncs).length;
     this.extensionMsMax = Math.min(EXTENSION_MS_MAX + waits * (loadMs + saveMs + inSyncMs), DURATION_MS_MAX);
+    this.inSyncMs = inSyncMs;
     this.syncs = new SyncLog(world.views, (place) => world.observers.places.node(place));
     this.at(Math.floor(size.warmMicros * SAVED_AT), () => {
       const serving = world.views.filter(({ process }) => process.server?.phase() === 'serving');
@@ -101,6 +103,17 @@ export class SizedRun {
       stopAt: () => probesEndMicros(phases),
     });
     return { name: world.freeName('load'), zone: first?.zone ?? 'load', program };
+  }
+
+  /** Whether the dataset is in place, and no server loads it, syncs it or keeps failing to. */
+  get isIdle(): boolean {
+    const { unfinished, loops } = this.syncs.report();
+    return this.world.kernel.now > this.size.warmMicros && !this.isBusy && unfinished.length + loops.length === 0;
+  }
+
+  /** An estimate of how much longer the phases will become: while a server is busy, the rest of a first full sync. */
+  get expectedMs(): number {
+    return this.isBusy ? Math.max(0, this.inSyncMs - this.extendedMs) : 0;
   }
 
   note(view: NodeView, note: Note): void {

@@ -11,6 +11,8 @@ import { type SentinelView, primaryReportedBy } from '../verify/views/sentinelVi
 import { clusterRolesOf, nodeTimeouts } from '../model/topology/clusterSetup.ts';
 import { maxmemoryOf } from '../model/topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../model/topology/topology.ts';
+import { sizeModelIn } from '../model/topology/size.ts';
+import { WRITE_BYTES, isUsual, writesIn } from '../world/client/work/clientWrites.ts';
 import type { World } from './world.ts';
 import { proxiesNoticeWithinMs } from '../model/topology/proxies.ts';
 import type { ProbeRecord } from '../world/client/probe.ts';
@@ -27,6 +29,8 @@ const MIN_REPLICAS_MAX_LAG_DEFAULT = 10;
  * clients could still fill the memory later in the run.
  */
 const MEMORY_BYTES_MIN = 32 * BYTES_PER_MIB;
+/** A server holds a second copy of its dataset after a fork, or while it loads with `repl-diskless-load swapdb`. */
+const DATASET_COPIES_MAX = 2;
 
 /**
  * Returns a function that checks whether the run can end now, with the same outcome as at its planned end. `probes` are
@@ -52,6 +56,7 @@ export const steadyState = (world: World, probes: readonly ProbeRecord[] = world
       primaries.length === shards &&
       views.every((view) => !view.isAlive || view.role === 'primary' || isInSync(world, view)) &&
       sentinels.every((view) => !view.isAlive || isSentinelSteady(world, view)) &&
+      isDatasetAtRest(world) &&
       probes.every(({ write, read }) => write.successes > 0 && !write.isOpen && !read.isOpen) &&
       (kernel.now > world.scenario.durationMs * MICROS_PER_MS || isNothingLost(world, primaries))
     );
@@ -77,17 +82,46 @@ export const isStuck = (world: World): boolean => {
 
 /**
  * Whether the deployment stays unchanged as long as no fault is injected. That is not so if its memory can fill up, if
- * it forks for large snapshots, if its certificates expire, or if it is a managed service.
+ * it has a declared write rate, if its certificates expire, or if it is a managed service. The forks of a declared
+ * dataset are left to the caller.
  */
 export const isPredictable = (topology: Topology): boolean =>
-  topology.size === undefined && isPredictableButForSize(topology);
+  (topology.size?.writeRate ?? 0) === 0 &&
+  isPredictableButForSize(topology) &&
+  hasMemoryFor(topology, DATASET_COPIES_MAX * (sizeModelIn(topology)?.dataBytes ?? 0));
 
 export const isPredictableButForSize = (topology: Topology): boolean =>
-  topology.managed === undefined &&
-  topology.tlsExpiresMs === undefined &&
-  topology.processes.every((process) =>
-    [maxmemoryOf(process), process.memoryBytesMax ?? 0].every((limit) => limit === 0 || limit >= MEMORY_BYTES_MIN),
+  topology.managed === undefined && topology.tlsExpiresMs === undefined && hasMemoryFor(topology, 0);
+
+/** Whether every data node has memory for this many bytes, and every server for the writes of the built-in clients. */
+const hasMemoryFor = ({ processes }: Topology, dataBytes: number): boolean =>
+  processes.every((process) =>
+    [maxmemoryOf(process), process.memoryBytesMax ?? 0].every(
+      (limit) => limit === 0 || limit >= MEMORY_BYTES_MIN + (process.kind === 'redis' ? dataBytes : 0),
+    ),
   );
+
+/**
+ * Whether no server works on the declared dataset, or could fork before the planned end of the run. Unlike that of a
+ * tiny dataset, such a fork blocks the server.
+ */
+const isDatasetAtRest = ({ sized, scenario, kernel, views }: World): boolean => {
+  if (sized === null) return true;
+  const { workload, durationMs, settlingMs } = scenario;
+  const writes = writesIn(workload, durationMs, settlingMs);
+  const remainingMs = durationMs + settlingMs - kernel.now / MICROS_PER_MS;
+  return (
+    sized.isIdle &&
+    workload.clients.every(isUsual) &&
+    views.every(
+      ({ isAlive, process: { childTarget, isBlocked, server } }) =>
+        !isAlive ||
+        (childTarget === null &&
+          !isBlocked &&
+          server?.forksWithin?.(remainingMs, writes, writes * WRITE_BYTES) === false),
+    )
+  );
+};
 
 /** Returns the longest time that other nodes take to react to a server that is down. */
 export const detectionMsOf = (topology: Topology): number =>

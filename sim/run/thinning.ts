@@ -4,21 +4,28 @@
  * after one of their own requests has failed.
  *
  * Invariant: a run with skipped requests is valid only if every failed request and every lost write falls in a period
- * in which no requests were skipped.
+ * in which no requests were skipped. Nor may the skipped writes have been enough to fill a buffer or start a fork. Syncs
+ * extend a run with a declared size, so that is verified while it runs.
  */
-import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
+import type { Note } from '../../engine/index.ts';
+import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { RequestThinning } from '../world/client/requestThinning.ts';
 import { PROBE_PERIOD_MS } from '../world/client/probe.ts';
-import { operationsIn } from '../world/client/rates.ts';
 import { CLIENT_DEFAULTS } from '../world/client/defaultClients.ts';
 import { dueMsOf } from '../fault/planRunner.ts';
 import type { RunReport } from '../model/report.ts';
-import type { ClientSpec, ExpandedScenario } from '../model/scenario.ts';
-import { directiveBytes } from '../model/topology/memorySizes.ts';
-import { savePointsOf } from '../model/topology/savePoints.ts';
+import type { ExpandedScenario } from '../model/scenario.ts';
 import { sizeModelIn } from '../model/topology/size.ts';
-import { type ProcessSpec, directiveOf } from '../model/topology/topology.ts';
-import { detectionMsOf, isKept, isPredictableButForSize, replicaLagMsMax } from './steadyState.ts';
+import { type Topology, directiveOf } from '../model/topology/topology.ts';
+import {
+  type NodeSettings,
+  WRITE_BYTES,
+  backlogBytesMin,
+  isUsual,
+  writesIn,
+  writesUnnoticed,
+} from '../world/client/work/clientWrites.ts';
+import { detectionMsOf, isKept, isPredictable, isPredictableButForSize, replicaLagMsMax } from './steadyState.ts';
 import type { World } from './world.ts';
 import { type NodeView } from '../verify/views/nodeView.ts';
 import { LAG_EXCESS_SECONDS } from '../analysis/outcome/dataLoss.ts';
@@ -39,11 +46,8 @@ const BEFORE_MS = 1500;
 const AFTER_MS = 1200;
 /** A failover usually follows its detection within this time. */
 const ELECTION_MS = 10_000;
-/** The most bytes that one write adds to the replication stream or the AOF, including its share of Sentinel traffic. */
-const WRITE_BYTES = 60;
 /** At a declared size, the clients' writes do not matter to buffers if they are at most this share of the write rate. */
 const OWN_SHARE_MAX = 0.01;
-const BACKLOG_BYTES_DEFAULT = BYTES_PER_MIB;
 
 export class Thinning {
   /** The request pacing of each client and probe, by name. */
@@ -52,7 +56,13 @@ export class Thinning {
   /** How long a primary takes to start refusing writes after losing its replicas. No event reports that change. */
   private readonly refusesWithinMs: number;
   private readonly failsOverWithinMs: number;
+  /** Whether a size is declared without a write rate, so that only the clients' writes fill buffers and start forks. */
+  private readonly isIdleDataset: boolean;
+  /** Whether requests are skipped only in the loads and syncs after the plan, whose shutdowns depend on earlier ones. */
+  private readonly waitsForPlan: boolean;
   private stoppingAt = 0;
+  /** Whether a replica made a partial resync for which the backlog might have been too small with all writes. */
+  private mayHaveOverrun = false;
 
   constructor(world: World) {
     const { plan, workload, topology } = world.scenario;
@@ -60,6 +70,7 @@ export class Thinning {
     this.refusesWithinMs = lagMs === 0 ? 0 : lagMs + LAG_EXCESS_SECONDS * MS_PER_SECOND;
     this.failsOverWithinMs = detectionMsOf(topology) + ELECTION_MS;
     this.world = world;
+    this.isIdleDataset = topology.size?.writeRate === 0;
     // Clients that the plan names never skip requests: they may be partitioned with a primary that later loses their
     // writes.
     const named = JSON.stringify(plan);
@@ -70,8 +81,9 @@ export class Thinning {
       users
         .filter(({ name }) => !named.includes(`"${name}"`))
         .map(({ name }) => [name, new RequestThinning(sendsEvery, () => this.isQuiet())]);
+    this.waitsForPlan = dependsOnShutdownTiming(world.scenario);
     this.paces = new Map(
-      canThin(world.scenario) && !dependsOnShutdownTiming(world.scenario)
+      canThin(world.scenario) && (!this.waitsForPlan || topology.size !== undefined)
         ? [...paced(workload.clients, CLIENT_SENDS_EVERY), ...paced(workload.probes, PROBE_SENDS_EVERY)]
         : [],
     );
@@ -82,6 +94,19 @@ export class Thinning {
     return this.world.scenario.workload.clients
       .flatMap(({ name }) => this.paces.get(name)?.leftOut ?? [])
       .filter((at) => at < beforeMs * MICROS_PER_MS).length;
+  }
+
+  /** Receives the instrumentation events of the data nodes. */
+  note({ process }: NodeView, note: Note): void {
+    if (!this.isIdleDataset || note.kind !== 'replica' || note.event !== 'partial-sync') return;
+    const gapBytes = (process.server?.status?.().replication.offset ?? Infinity) - note.offset;
+    // Each client skips a bounded number of writes before the first that it sent into the gap, and after each.
+    const skippedBytes = Math.min(
+      this.skipped * WRITE_BYTES,
+      CLIENT_SENDS_EVERY * (gapBytes + this.paces.size * WRITE_BYTES),
+    );
+    const backlogBytes = Math.min(...nodesOf(this.world.scenario.topology).map(backlogBytesMin));
+    this.mayHaveOverrun ||= skippedBytes > 0 && gapBytes + skippedBytes >= backlogBytes;
   }
 
   /**
@@ -99,6 +124,7 @@ export class Thinning {
     const canFailOver = (sentinels.length > 0 || isCluster) && !isOverdue && views.some(({ isAlive }) => isAlive);
     return (
       this.wasSurprised ||
+      this.mayBeNoticed() ||
       (primaries.length === 0 && !canFailOver && views.some(hasLostPower)) ||
       (first !== undefined && views.every(({ isAlive }) => isAlive) && !isKept(world, first, views))
     );
@@ -118,12 +144,37 @@ export class Thinning {
       failures.length === 0 &&
       outcome?.data.measured === true &&
       !this.wasSurprised &&
+      !this.mayBeNoticed() &&
       // Reject the run if a primary lost power: which unsynced data its disk keeps depends on every earlier write,
       // including skipped ones.
       !this.world.views.some((view) => view.role === 'primary' && hasLostPower(view)) &&
       !ledger.lostWrites.some(({ client, acknowledgedMs: atMs }) => isNearPause(client, atMs, atMs)) &&
       !outcome.availability.groups.some(({ members, discarded }) =>
         discarded.some(({ fromMs, toMs }) => members.some((name) => isNearPause(name, fromMs, toMs))),
+      )
+    );
+  }
+
+  private get skipped(): number {
+    return [...this.paces.values()].reduce((sum, { leftOut }) => sum + leftOut.length, 0);
+  }
+
+  /**
+   * Whether the skipped writes could have changed what a server with an idle dataset does. A sync that has begun counts
+   * with its expected length, so that such a run is given up early.
+   */
+  private mayBeNoticed(): boolean {
+    const { scenario, sized, views } = this.world;
+    if (!this.isIdleDataset || sized === null) return false;
+    const { topology, workload, settlingMs } = scenario;
+    const durationMs = scenario.durationMs + sized.expectedMs;
+    const writes = writesIn(workload, durationMs, settlingMs);
+    const skippedBytes = this.skipped * WRITE_BYTES;
+    return (
+      this.mayHaveOverrun ||
+      nodesOf(topology).some((node) => writes >= writesUnnoticed(node, durationMs + settlingMs)) ||
+      views.some(
+        ({ process: { server } }) => server?.forksWithin?.(0, 0, skippedBytes) === true && !server.forksWithin(0, 0, 0),
       )
     );
   }
@@ -147,6 +198,7 @@ export class Thinning {
     )
       this.stoppingAt = kernel.now;
     return (
+      (!this.waitsForPlan || (sized?.isBusy === true && plan.isOver())) &&
       nowMs - Math.max(observers.changedAt, plan.changedAt, this.stoppingAt) / MICROS_PER_MS >= AFTER_MS &&
       nowMs - plan.changedAt / MICROS_PER_MS >= this.refusesWithinMs &&
       isFarFrom(scenario.durationMs) &&
@@ -166,49 +218,31 @@ const dependsOnShutdownTiming = ({ plan, topology }: ExpandedScenario): boolean 
   plan.some((entry) => ['recreate', 'deletePod', 'rollingUpdate', 'drain'].includes(entry.do)) &&
   topology.processes.every(({ next }) => next === undefined);
 
+/** Returns the settings of each data node, before and after a rollout. */
+const nodesOf = ({ processes }: Topology): readonly NodeSettings[] =>
+  processes.flatMap((process) => (process.kind === 'redis' ? [process, process.next ?? process] : []));
+
 /**
  * Whether clients may skip requests to speed up the run, because nothing in the scenario depends on the number of
  * writes.
  */
-const canThin = ({ topology, workload: { clients, probes }, durationMs, settlingMs }: ExpandedScenario): boolean => {
-  const probed = (probes.length * (durationMs + settlingMs)) / PROBE_PERIOD_MS;
-  const writes = clients.reduce((sum, client) => sum + operationsIn(client, durationMs), probed);
+const canThin = ({ topology, workload, durationMs, settlingMs }: ExpandedScenario): boolean => {
+  const { clients, probes } = workload;
+  const writes = writesIn(workload, durationMs, settlingMs);
   const ownBytesPerSecond = (clients.length + probes.length) * CLIENT_DEFAULTS.operationsPerSecond * WRITE_BYTES;
-  const nodes = topology.processes.flatMap((process) =>
-    process.kind === 'redis' ? [process, process.next ?? process] : [],
-  );
+  const nodes = nodesOf(topology);
+  const isUnnoticed = (node: NodeSettings): boolean =>
+    writes < writesUnnoticed(node, durationMs + settlingMs) &&
+    // At a declared size, `Thinning.note` examines each use of the backlog instead.
+    (topology.size !== undefined || writes * WRITE_BYTES < backlogBytesMin(node));
   return (
     probes.length > 0 &&
-    isPredictableButForSize(topology) &&
     clients.every(isUsual) &&
     // With `appendfsync always`, skipping writes would change the random durations of all later fsyncs.
     nodes.every((node) => directiveOf(node, 'appendfsync')?.[0]?.toLowerCase() !== 'always') &&
-    (topology.size === undefined
-      ? nodes.every((node) => writes < writesUnnoticed(node, durationMs + settlingMs))
-      : ownBytesPerSecond < OWN_SHARE_MAX * (sizeModelIn(topology)?.writeBytesPerSecond ?? 0))
-  );
-};
-
-const isUsual = ({ kind, operationsPerSecond, rates, loop, wait, ttlMs, valueBytes }: ClientSpec): boolean =>
-  (kind === 'setAdd' || kind === 'register') &&
-  operationsPerSecond === CLIENT_DEFAULTS.operationsPerSecond &&
-  (rates ?? loop ?? wait ?? ttlMs ?? valueBytes) === undefined;
-
-/**
- * Returns the fewest writes that could fill one of a node's buffers or trigger a save. Ignores save points so low that
- * they trigger even when requests are skipped.
- */
-const writesUnnoticed = (node: Pick<ProcessSpec, 'directives'>, lengthMs: number): number => {
-  const sizes = node.directives.flatMap(([name, ...values]) => {
-    if (name === 'repl-backlog-size' || name === 'auto-aof-rewrite-min-size') return values;
-    const words = name === 'client-output-buffer-limit' ? values.join(' ').split(/\s+/) : [];
-    // Each limit has four fields: class, hard size, soft size and seconds. Keep the non-zero sizes.
-    return words.filter((word, index) => [1, 2].includes(index % 4) && word !== '0');
-  });
-  return Math.min(
-    Math.min(BACKLOG_BYTES_DEFAULT, ...sizes.map((size) => directiveBytes(size) ?? 0)) / WRITE_BYTES,
-    ...savePointsOf(node).flatMap(({ seconds, changes }) =>
-      2 * changes > seconds && seconds * MS_PER_SECOND < lengthMs ? changes : [],
-    ),
+    (isPredictable(topology)
+      ? nodes.every(isUnnoticed)
+      : isPredictableButForSize(topology) &&
+        ownBytesPerSecond < OWN_SHARE_MAX * (sizeModelIn(topology)?.writeBytesPerSecond ?? 0))
   );
 };

@@ -359,6 +359,7 @@ export class World {
         else if (note.kind === 'role') this.recordEndpoint(view);
         this.observers.dataNote(view, note, event);
         this.sized?.note(view, note);
+        this.thinning?.note(view, note);
         this.notifyTriggers(process, note);
       },
     };

@@ -543,6 +543,17 @@ export class Persistence {
     host.setTimer(ms(MS_PER_SECOND), () => this.restartAof());
   }
 
+  /** Whether a save or a rewrite is due within `withinMs`, given this many more changes and bytes of the AOF. */
+  forksWithin(withinMs: number, changes: number, aofBytes: number): boolean {
+    const { stats } = this.deps.state.saver;
+    const later = { ...stats, dirty: stats.dirty + changes };
+    const atSeconds = this.unixSeconds() + Math.ceil(withinMs / MS_PER_SECOND);
+    return (
+      this.aof.dueGrowth(aofBytes) !== null ||
+      this.savePoints.some((point) => savePointReached(point, later, atSeconds))
+    );
+  }
+
   private saveWhenDue(): void {
     const {
       host,

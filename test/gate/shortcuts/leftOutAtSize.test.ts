@@ -4,12 +4,7 @@ import { readSeed } from '../../simulation/resolvedScenario.ts';
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 import { LONG_MS, expectNothingMissed } from './nothingMissed.ts';
 
-test.each(
-  fewerInCi([
-    { data: '1GB', writeRate: '5MB/s' },
-    { data: '20GB', writeRate: '2MB/s' },
-  ]),
-)(
+test.each(fewerInCi([{ data: '1GB', writeRate: '5MB/s' }, { data: '20GB', writeRate: '2MB/s' }, { data: '1GB' }]))(
   'check gives the same results with and without its speed optimisations at the size %j',
   { timeout: LONG_MS },
   async (size) => {
