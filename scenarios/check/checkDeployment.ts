@@ -255,7 +255,7 @@ const tableOf = async (
 ): Promise<CheckReport | null> => {
   const few = (seeds: Seeds): Seeds =>
     isThorough || seeds.isExact ? seeds : { ...seeds, max: Math.min(1, seeds.max) };
-  const own = { ...plan, singles: few(plan.singles), pairs: few(plan.pairs) };
+  const own = { ...plan, singles: few(plan.singles), pairs: few(plan.pairs), skipsMarginal: true };
   return selectedFaults(topology, own).length === 0 ? null : new FaultTable(topology, own).run();
 };
 

@@ -59,6 +59,8 @@ export interface TablePlan {
   readonly only?: string | undefined;
   /** If set, only the faults with these names are run. */
   readonly names?: readonly string[];
+  /** Omits the runs at other machine speeds, for a table whose rows are only compared and never shown. */
+  readonly skipsMarginal?: boolean;
   readonly isCache?: boolean;
   readonly apps?: readonly PlacedApp[] | undefined;
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
@@ -180,7 +182,7 @@ export class FaultTable {
     const unsure = [...twins].filter(([, twin]) => this.isRare(twin.cell)).map(([faultCase]) => faultCase);
     for (const faultCase of unsure) twins.delete(faultCase);
     await this.runFaults(unsure, (faultCase) => this.seedsOf(faultCase).max);
-    if (topology.size !== undefined) await this.findMarginal();
+    if (topology.size !== undefined && plan.skipsMarginal !== true) await this.findMarginal();
     return this.report();
   }
 

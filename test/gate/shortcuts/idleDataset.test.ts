@@ -1,11 +1,12 @@
 /** Checks the shortcuts of `check` for a declared dataset without a write rate, against runs that take none. */
 import { describe, expect, test } from 'vitest';
+import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
 import { scenarioByFaultName } from '../../../scenarios/check/caseScenario.ts';
-import { loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
+import { checkDeployment, loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { runScenario } from '../../../sim/index.ts';
 import type { WrittenSize } from '../../../sim/model/topology/sizeFields.ts';
 import { runShort } from '../../../sim/run/shortRun.ts';
-import { LONG_MS } from './nothingMissed.ts';
+import { LONG_MS, runnerOf } from './nothingMissed.ts';
 
 const AOF = '--save "" --appendonly yes';
 
@@ -70,4 +71,17 @@ describe('a shortened run with a dataset and no write rate', { timeout: LONG_MS 
     const { short, full } = runsOf({ data: '1GB' }, 'copy/pause', AOF, 'mem_limit: 1500m');
     expect(short.traceHash).toBe(full.traceHash);
   });
+});
+
+test('check tries other machine speeds only for the rows that it shows', { timeout: LONG_MS }, async () => {
+  const atOtherSpeeds: boolean[] = [];
+  const runner = runnerOf(({ scenario, seed }) => {
+    const { size, processes } = scenario.topology;
+    if (size?.speeds !== undefined) atOtherSpeeds.push(processes.some(({ persistentData }) => persistentData));
+    return runFaultCase(scenario, seed, {}, true);
+  });
+  const files = filesOf(`${AOF} --requirepass example --masterauth example --dir /tmp`);
+  const { findings } = await checkDeployment(files, { only: 'db/replace', size: { data: '128MB' }, runner });
+  expect(findings.find(({ id }) => id === 'no-volume')?.mend?.compared).toBe(1);
+  expect(atOtherSpeeds).toEqual([false, false]);
 });
