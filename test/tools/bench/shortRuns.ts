@@ -1,21 +1,17 @@
 /**
- * Benchmarks sweeps, a short run of `simulate` against real processes, and `check` with a declared size against a
- * release. Can be run on its own. Each ratio is `against / value`: higher is better.
+ * Benchmarks sweeps, and a short run of `simulate` against real processes. Can be run on its own. Each ratio is
+ * `against / value`: higher is better.
  */
 import assert from 'node:assert';
 import { createRequire } from 'node:module';
 import { Redis } from 'ioredis';
-import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import type * as Test from '../../../scenarios/api/test.ts';
 import { hasRedis } from '../../support/redisServer.ts';
 import { NAME, SentinelDeployment } from '../../support/sentinelDeployment.ts';
-import { buildRelease } from './buildRelease.ts';
-import { commandTimes } from './commandTimes.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
 import { sweepsBench } from './sweeps.ts';
 
-const BASELINE = 'e167be39';
 const SEEDS = 50;
 const THREE = ['redis', 'redis', 'redis'] as const;
 
@@ -60,16 +56,9 @@ const realRow = async (progress: Progress): Promise<BenchRow> => {
   return rowOf("simulate: the README's first test, against real processes", 'ms', each, real, 100);
 };
 
-const sizeRow = (progress: Progress): BenchRow => {
-  progress('check: the Sentinel sample with 20 GB');
-  const words = ['check', 'scenarios/seeds/sentinel.compose.yaml', '--data', '20GB', '--workers', '2'];
-  const [now, then] = [commandTimes(packageRoot(), words), commandTimes(buildRelease(BASELINE), words)];
-  return rowOf(`check with 20 GB, against ${BASELINE}`, 'CPU s', now.cpu, then.cpu, 2);
-};
-
 export const shortRunsBench = async (progress: Progress): Promise<readonly BenchRow[]> => {
   if (!hasRedis) progress('simulate against real processes: skipped, redis-server is missing');
-  return [...sweepsBench(progress), ...(hasRedis ? [await realRow(progress)] : []), sizeRow(progress)];
+  return [...sweepsBench(progress), ...(hasRedis ? [await realRow(progress)] : [])];
 };
 
 if (import.meta.main)
