@@ -12,6 +12,7 @@ import { summaryOf } from '../errors/failureText.ts';
 import { LiveError } from '../session/waits.ts';
 import { type AcceptedFault, covers, narrowestAt, narrowestFault } from '../sweep/acceptance.ts';
 import { refusalsIn } from '../sweep/errorReplies.ts';
+import { faultDigest } from '../sweep/faultDigest.ts';
 import { CallWatch } from './callWatch.ts';
 import { type HangUp, HangWatch } from './hangWatch.ts';
 import type { RoundClock } from '../sweep/outageSteps.ts';
@@ -69,6 +70,8 @@ export interface RoundResult {
   readonly summary: string;
   /** How many of the faults are outages. They come last. */
   readonly outages: number;
+  /** One for each fault, by its number. Unlike that number, it stays the same when other commands are added. */
+  readonly digests: readonly string[];
   /** What the client did after the fault, or ''. */
   readonly reaction: string;
   /** False if the deployment has not done what the fault needs, so that the round shows nothing. */
@@ -212,6 +215,7 @@ export class LiveSweep {
     return {
       faults: trials.length,
       outages: trials.filter(isOutage).length,
+      digests: trials.map(faultDigest),
       summary: [`${sweptText(trials)}.`, ...remarkLines(remarks)].join(' '),
       reaction: reactionSentence(round, first),
       applies: round.whyVoid === null,

@@ -115,6 +115,12 @@ const REPLIES: Readonly<Record<ControlRoute['returns'] | 'Event' | 'Server' | 'O
   RoundEnded: having({
     faults: typed('integer', 'the number of faults in the sweep'),
     outages: typed('integer', 'how many of these faults are outages, which come last'),
+    digests: listOf(
+      typed(
+        'string',
+        'identifies a fault by what it hits, also after an edit of the code; in the order of the numbers',
+      ),
+    ),
     summary: typed('string', 'what the sweep tries and leaves out, for people'),
     reaction: typed('string', 'what the client did after the fault, for people; empty if nothing is known'),
     applies: typed(

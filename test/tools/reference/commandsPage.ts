@@ -25,7 +25,10 @@ const VARIABLES: readonly (readonly [name: string, meaning: string])[] = [
   ['FAULTLINE_URL', 'The control address of a running `up`, which sets it for its command. `inject` reads it.'],
   ['FAULTLINE_SEED', 'The one seed that `simulate` runs, or the first of `FAULTLINE_SEEDS`.'],
   ['FAULTLINE_FAULT', 'The number of the one fault that `sim.everyFault` tries, as its report prints it.'],
-  ['FAULTLINE_BAIL', '`1` ends a sweep of `sim.everyFault` at its first failure. pytest and `sweep` ignore it.'],
+  [
+    'FAULTLINE_BAIL',
+    '`1` ends a sweep of `sim.everyFault` or of pytest at its first failure. The command `sweep` ignores it.',
+  ],
   ['FAULTLINE_SEEDS', 'The number of seeds that `simulate` runs, in place of its option.'],
   ['FAULTLINE_SHARD', 'The shard of each sweep that `sim.everyFault` tries, such as `2/4`. pytest ignores it.'],
   ['FAULTLINE_DEBUG', '`1` prints the stack trace of an internal error.'],

@@ -190,7 +190,9 @@ class Faultline:
             if entries:
                 # The simulator rejects a malformed entry now. Otherwise, the first round's reset discards this one.
                 self._request("/sweep/begin", options)
-            return Sweep(options, entries, len(self.state()["clients"]), self.saved_run, optional)
+            return Sweep(
+                options, entries, len(self.state()["clients"]), self.saved_run, optional, self._loops().first()
+            )
 
         caller = sys._getframe(1)
         sweep = self._loops().open((caller.f_code.co_filename, caller.f_lineno), create)

@@ -8,7 +8,9 @@ from .sweep import Sweep
 
 
 class Loops:
-    def __init__(self) -> None:
+    def __init__(self, first: Callable[[], list[str]] = list) -> None:
+        self.first = first
+        """Returns the digests of the faults with which a sweep begins."""
         self._sweeps: dict[tuple[Hashable, int], Sweep] = {}
         self._visits: Counter[Hashable] = Counter()
         self._interrupted: Sweep | None = None

@@ -50,7 +50,13 @@ class Sweep:
     """The state of one loop, from which the plugin judges and describes the test."""
 
     def __init__(
-        self, options: Json, entries: list[Entry], clients: int, saved_run: Callable[[], str], is_optional: bool
+        self,
+        options: Json,
+        entries: list[Entry],
+        clients: int,
+        saved_run: Callable[[], str],
+        is_optional: bool,
+        first: list[str],
     ) -> None:
         self.saved_run = saved_run
         self.entries = entries
@@ -69,7 +75,9 @@ class Sweep:
         self._plan: Json = {}
         self._has_ended = False
         self._is_outside = False
-        self._tried = 0
+        self._first = first
+        """The digests of the faults that come before the others."""
+        self._tried: set[int] = set()
         self._verdicts: dict[int, str] = {}
         """Whether each fault has `passed`, has `failed`, is `accepted` or is `void`, by its number."""
         self._completed: set[int] = set()
@@ -100,7 +108,14 @@ class Sweep:
 
     @property
     def untried(self) -> int:
-        return int(self._plan.get("faults", 0)) - self._tried
+        return int(self._plan.get("faults", 0)) - len(self._tried)
+
+    @property
+    def suspects(self) -> list[str]:
+        """The digests of the faults that have failed, and of those that were to come first but are still untried."""
+        digests = dict(enumerate(self._plan.get("digests", []), 1))
+        failed = [digests[number] for number, verdict in self._verdicts.items() if verdict == "failed"]
+        return failed + [one for number, one in digests.items() if number not in self._tried and one in self._first]
 
     @property
     def is_complete(self) -> bool:
@@ -157,7 +172,9 @@ class Sweep:
         if self._unsure:
             return self._unsure_number
         if self.untried:
-            return self._tried + 1
+            digests = self._plan["digests"]
+            left = (number for number in range(1, len(digests) + 1) if number not in self._tried)
+            return min(left, key=lambda number: digests[number - 1] not in self._first)
         return min(self._completed - self._in_call, default=None) if self._needs_all and not self.failures else None
 
     def _end_round(self, fault: Fault) -> list[Entry]:
@@ -167,7 +184,7 @@ class Sweep:
         self._remarks.add_round(fault._result or {})
         if fault._planned is None:
             return []
-        self._tried = max(self._tried, fault._begin["number"])
+        self._tried.add(fault._begin["number"])
         kind, why = fault._planned["kind"], fault._why_void
         if why is not None:
             self._verdicts.setdefault(fault._begin["number"], "void")
@@ -238,13 +255,13 @@ class Sweep:
     def summary(self) -> str:
         """The headline of a loop that has passed, a line for each kind of remark, and the table of outages."""
         swept, passed = self._swept, self._count("passed")
-        if passed < self._tried:
+        if passed < len(self._tried):
             _, _, commands = swept.partition(" at ")
             swept = f"{passed} of {swept}" if swept.endswith(")") else f"{counted(passed, 'fault')} at {commands}"
         if self.accepted:
             reasons = "; ".join(dict.fromkeys(" ".join(entry.reason.split()) for entry in self.entries))
             swept += f"; accepted {counted(self.accepted, 'failure')} ({reasons})"
-        lost = self._tried - len(self._in_call)
+        lost = len(self._tried) - len(self._in_call)
         return "\n".join([f"{swept}.", *self._remarks.lines(counted(lost, "round") if lost else None), *self.table])
 
     @property
@@ -264,6 +281,6 @@ class Sweep:
         if self._is_outside:
             lines.append("The error came from outside the body of a `for` loop, so it cannot be accepted or resumed.")
         number = fault._begin["number"]
-        if later := self._plan["faults"] - max(number, self._tried):
+        if later := self._plan["faults"] - len(self._tried | {number}):
             lines.append(f"Not tried: {counted(later, 'later fault')}.")
         return "\n".join([f"The test failed in the round of fault {number} of {self._plan['faults']}.", *lines])

@@ -10,10 +10,12 @@ from functools import cached_property
 import pytest
 
 from .deployment import Faultline
+from .failed_faults import FailedFaults, bails
 from .fault import Misuse
 from .loops import Loops
 from .recall import Call, guarded, refresh, run_phase, unittest_error
 from .recordings import Recordings
+from .sweep import counted
 from .sweep_report import groups_of, sweep_report
 
 # The summary of a sweep is a user property, which reaches the terminal from parallel workers too.
@@ -41,7 +43,8 @@ def _add_section(report: pytest.TestReport, text: str) -> None:
 class Trial:
     def __init__(self, item: pytest.Item) -> None:
         self.item = item
-        self.loops = Loops()
+        self._history = FailedFaults(item)
+        self.loops = Loops(self._history.load if bails() else list)
         self.deployment: Faultline | None = None
         """That of the fixture `faultline` in the current call."""
         self.is_calling = False
@@ -97,6 +100,8 @@ class Trial:
             last, report = verdict, self._report(verdict)
             report.sections = self._first_failure[1] if self._first_failure else report.sections
         call.excinfo = last.excinfo
+        if self._first_failure is not None or report.passed:
+            self._history.save([digest for sweep in self.loops.sweeps for digest in sweep.suspects])
         if self._calls > 1:
             report.start, report.stop, report.duration = call.start, stop, stop - call.start
         self._describe(report, last, ending)
@@ -132,6 +137,10 @@ class Trial:
         # The debugger needs the fixtures of the failure.
         if self._first_failure is not None and self.item.config.getoption("usepdb", False):
             self._notes.append("With --pdb, every_fault stops at the first failure.")
+            return call
+        if self._first_failure is not None and bails():
+            if untried := sum(sweep.untried for sweep in self.loops.sweeps):
+                self._notes.append(f"Not tried: {counted(untried, 'other fault')}, since FAULTLINE_BAIL is set.")
             return call
         prepared = guarded(self._refresh)
         return run_phase(self.item, "call") if prepared.excinfo is None else prepared

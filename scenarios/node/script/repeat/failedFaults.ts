@@ -4,11 +4,11 @@
  *
  * Invariant: the file has only digests and numbers. A missing or damaged one costs time, and changes no result.
  */
-import { createHash } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { attempt, cacheFolder, claimFolder } from '../../io/cacheFolder.ts';
 import { writeTextFile } from '../../io/outputs.ts';
+import { faultDigest, shortDigestOf } from '../../sweep/faultDigest.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { Trial } from '../../sweep/sweepPlan.ts';
 import type { TestName } from '../testRunner/testName.ts';
@@ -21,14 +21,7 @@ const EARLY_MAX = 6;
 /** An edit may add or remove a command like the one that was hit. */
 const NEIGHBOURS_MAX = 3;
 
-const digestOf = (value: unknown): string =>
-  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16);
-
-/** The hash of a script is left out, since the edit may be to that script. */
-const entryOf = (seed: number, trial: Trial): Entry =>
-  isOutage(trial)
-    ? [seed, digestOf([trial.fault, trial.forMs, trial.group, trial.shard]), 0]
-    : [seed, digestOf([trial.fault, trial.forMs, trial.machine, trial.pattern]), trial.nth];
+const entryOf = (seed: number, trial: Trial): Entry => [seed, faultDigest(trial), isOutage(trial) ? 0 : trial.nth];
 
 const isEntry = (value: unknown): value is Entry =>
   Array.isArray(value) && value.map((part) => typeof part).join() === 'number,string,number';
@@ -38,7 +31,7 @@ export class FailedFaults {
   readonly #entries: readonly Entry[];
 
   constructor({ file, titles, variant }: TestName, shard: SweepShard | undefined) {
-    this.#name = `${digestOf([resolve(file), titles, variant, shard && shardSlug(shard)])}.json`;
+    this.#name = `${shortDigestOf([resolve(file), titles, variant, shard && shardSlug(shard)])}.json`;
     const read = attempt((): unknown => JSON.parse(readFileSync(join(this.#folder, this.#name), 'utf8')));
     this.#entries = Array.isArray(read) ? read.slice(0, EARLY_MAX).filter(isEntry) : [];
   }
