@@ -388,7 +388,7 @@ describe('the report', () => {
     using folder = mkdtempDisposableSync(join(tmpdir(), 'faultline-sweep-'));
     const error = await failureOf(order, { saveTo: folder.path });
     expect(error).toMatchObject({ name: 'AssertionError', actual: '-2', expected: '-1' });
-    expect(error.message).toMatch(/What the test did in the first of these:.*Executed twice/s);
+    expect(error.message).toMatch(/What the test did with fault 5:.*Executed twice/s);
     expect(error.message.replace(/\.ts:\d+/g, '.ts:N').replaceAll(/view .*/g, 'view FILE')).toMatchInlineSnapshot(`
       "expected '-2' to be '-1' // Object.is equality
 
@@ -412,7 +412,7 @@ describe('the report', () => {
          To accept:  { fault: 'delayed', at: 'DECR stock', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
                      { fault: 'delayed', at: 'EVAL lease', fromMs: 3000, error: /^expected \\+0 to be 1 \\/\\/ Object\\.is equality$/, reason: 'TODO' },
 
-      What the test did in the first of these:
+      What the test did with fault 5:
         0.798 s  test → n1  SET lease mine PX 1000 → OK  (test/scripts/everyFault.test.ts:N)
       ! 0.798 s  test → n1  EXEC (DECR stock; GET x) → no reply  (test/scripts/everyFault.test.ts:N)
                             Executed, but its reply was lost: the connection broke after 1 ms.

@@ -105,6 +105,28 @@ test('a rejection that only the option optional forbids is repeated with that op
   expect(callsIn(error)).toEqual(["await sim.everyFault(fn, { kinds: ['resetTwice'], optional: true });"]);
 });
 
+test('a failure of both down and frozen prints a call for each', async () => {
+  const error = await failureOf(async (sim) => {
+    const redis = await connected(sim.url, { maxRetriesPerRequest: null });
+    await sim.everyFault(() => redis.get('k'), { kinds: ['down', 'frozen'] });
+  });
+  expect(error.message).toMatch(
+    /down: The call.*frozen: The call.*sim.outage\('down', .*\n +await sim.outage\('frozen', /s,
+  );
+});
+
+test('the printed call says that its key has a random ID', async () => {
+  const body: Body = async (sim) => {
+    const redis = await connected(keyedUrl(sim), { retryStrategy: () => null });
+    const { status } = await sim.everyFault(() => redis.set(`{k}:${crypto.randomUUID()}`, 1), {
+      kinds: ['demoted'],
+      recovery: false,
+    });
+    expect(status).toBe('fulfilled');
+  };
+  expect(callsIn(await failureOf(body, { deployment: 'cluster' }))[0]).toMatch(/key: '\{k\}:.* \/\/ This key varies/);
+});
+
 test('several outages follow each other in one run, and each calls its function once', async () => {
   const seen: unknown[] = [];
   await run(async (sim) => {

@@ -31,6 +31,8 @@ const LITERAL_KEY = /^[^\s\p{C}\uFFFD*?[\]\\'"]{1,60}$/u;
 const isGenerated = (part: string, index: number): boolean =>
   index % 2 === 1 && (RANDOM_ID.test(part) || LONG_NUMBER.test(part));
 
+export const hasRandomId = (text: string): boolean => text.split(WORDS).some(isGenerated);
+
 /** The commands of a transaction stand for both its MULTI and its EXEC. */
 const subjectsOf = ({ request, reply, whole }: SweptCommand): readonly Subject[] => [
   ...whole.subjects.slice(1),
@@ -58,7 +60,7 @@ export const narrowestAt = (faults: readonly PlannedFault[], all: readonly Plann
   const [pattern, [key = '' as Bytes]] = [patternFor(subject), subject.keys];
   const hasOtherKey = (one: Subject): boolean => matches(pattern, one) && !one.keys.includes(key);
   const text = bytesText(key);
-  const isFixed = LITERAL_KEY.test(text) && !text.split(WORDS).some(isGenerated) && !others.some(hasOtherKey);
+  const isFixed = LITERAL_KEY.test(text) && !hasRandomId(text) && !others.some(hasOtherKey);
   return isFixed && all.some(({ command }) => subjectsOf(command).some(hasOtherKey))
     ? `${subject.name.toUpperCase()} ${text}`
     : pattern;

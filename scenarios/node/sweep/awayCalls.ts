@@ -6,6 +6,8 @@ import { NO_LATER_WORK } from './laterWork.ts';
 export const WITHIN_MS = 12_000;
 /** By then, a client's pauses between its attempts to connect have reached their full length. */
 const LATE_MS = 70_000;
+/** As many failures in a row open a circuit breaker, and the next call meets it open. They end long before the late call. */
+const SERIES = { calls: 20, ms: 30_000 } as const;
 const WAITED_MS = 50;
 const POLL_MS = 10;
 
@@ -17,17 +19,19 @@ export interface WaitRules {
   readonly limitMs: number;
   /** The length of the outage, which has just begun. */
   readonly forMs: number;
+  /** Whether a series of calls follows the first. */
+  readonly hasSeries: boolean;
   /** Returns how much of the time since then the test itself has chosen to wait. */
   readonly excusedMs: (sinceMs: number) => number;
   /** Called while the first call that is too slow still waits, with the number of calls before it. */
   readonly onSlow: (count: number) => void;
 }
 
-/** Returns the answers to a call at the start of the outage, and to those late in it. One that outlasts it hangs. */
+/** Returns the answers to the calls at the start of the outage, and to those late in it. One that outlasts it hangs. */
 export const callWhileAway = async (
   calls: LaterCalls,
   repeated: RepeatedFunction,
-  { limitMs, forMs, excusedMs, onSlow }: WaitRules,
+  { limitMs, forMs, hasSeries, excusedMs, onSlow }: WaitRules,
 ): Promise<readonly CallAnswer[]> => {
   const { clock } = calls.steps;
   const [startMs, answers] = [clock.nowMs(), [] as CallAnswer[]];
@@ -48,6 +52,7 @@ export const callWhileAway = async (
     return answer;
   };
   await call();
+  for (let count = 0; hasSeries && count < SERIES.calls && clock.nowMs() < startMs + SERIES.ms; count++) await call();
   if (!isSlow) await clock.sleep(Math.max(0, startMs + LATE_MS - clock.nowMs()));
   // A call that has waited for the client's next attempt was lucky. One that follows it waits for the whole pause.
   if (((await call())?.tookMs ?? 0) > WAITED_MS + 2 * repeated.tookMs) await call();

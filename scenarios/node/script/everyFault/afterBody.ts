@@ -14,7 +14,7 @@ import { messageOf } from '../../errors/errorText.ts';
 import { type EventLoop, PHASE } from '../../loop/eventLoop.ts';
 import { summaryOf } from '../../errors/failureText.ts';
 import type { RunnerState } from '../testRunner/runnerState.ts';
-import { type Recovery, RecoveryCheck, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
+import { type FailedCalls, type Recovery, RecoveryCheck, type UsualRecovery } from '../../sweep/recoveryCheck.ts';
 import type { Harness } from '../body/harness.ts';
 import type { ScriptFailure } from '../../loop/loopHooks.ts';
 import { isAssertion, mistakeIn } from '../../errors/errorKinds.ts';
@@ -32,7 +32,7 @@ import {
   unjudgedEmptied,
   unjudgedRecovery,
 } from '../../sweep/recoveryText.ts';
-import { type Remark, notJudged } from '../../sweep/remarks.ts';
+import { type Remark, notJudged, notTried } from '../../sweep/remarks.ts';
 import { type CallAnswer, LaterCalls, type RepeatedFunction } from '../../sweep/laterCalls.ts';
 import { callWhileAway, waitLimitMs } from '../../sweep/awayCalls.ts';
 import { comesAfterBody, isAway } from '../../sweep/outages.ts';
@@ -51,6 +51,8 @@ export interface FaultedRun {
   readonly waits: CallWaits;
   readonly clients: ClientWatch | null;
   readonly started: Started;
+  /** Whether a series of calls comes while the servers are away. */
+  readonly hasSeries: boolean;
   /** The machine of the task that the fault has killed. Unlike a program, a task does not start again by itself. */
   readonly killedTask: string | null;
   /**
@@ -77,6 +79,10 @@ export interface RecoveryFailure extends ScriptFailure {
 
 const ERROR_LENGTH_MAX = 100;
 
+const UNSENT = notTried(
+  'how long a caller waits under down and frozen, since later calls send no command (test the first call with sim.outage)',
+);
+
 /** A clock that belongs to no machine, so that no fault of a client stops it. */
 const loopClock = (loop: EventLoop): RoundClock => {
   const sleep = (ms: number): Promise<void> =>
@@ -92,6 +98,9 @@ const absorbs = (calls: LaterCalls, { error, escaped }: ScriptFailure): boolean 
   return isStray || escaped === 'task';
 };
 
+const reachesRedis = ({ attempts, clients }: FailedCalls): boolean =>
+  (attempts.at(-1)?.wire.filter(({ problem }) => problem === 'unserved').length ?? 0) < Math.max(1, clients);
+
 export class AfterBody {
   /** What the run without a fault has learned, unless there is nothing to compare. */
   baseline: UsualRecovery | null = null;
@@ -105,6 +114,8 @@ export class AfterBody {
   readonly survived: CallsSeen[] = [];
   /** Whether the recovery check has excused a call that did not work as usual. */
   hasExcuses = false;
+  /** Whether a call has reached Redis again but not worked, so that earlier calls may only have used up the data. */
+  mayLackData = false;
   readonly failures: RecoveryFailure[] = [];
   readonly remarks: Remark[] = [];
   readonly steps: OutageSteps;
@@ -183,14 +194,15 @@ export class AfterBody {
     functions: readonly RepeatedFunction[],
     faulted: FaultedRun,
   ): Promise<void> {
-    const { round, call, baseline, waits, clients } = faulted;
+    const { round, call, baseline, waits, clients, hasSeries } = faulted;
     const [repeated, usual] = [functions.find(({ index }) => index === call.index), baseline.calls.get(call.index)];
     if (round.outage === null || !isAway(round.outage) || repeated === undefined || usual === undefined) return;
     const [{ withinMs }, waiting] = [call.options, waits.followCommands()];
     const kinds = new Set(usual.clients.flatMap(({ work }) => [...work.keys()]));
     const onSlow = (count: number): void => {
       const own = waiting().filter(
-        ({ pattern }) => pattern !== null && (kinds.has(pattern) || kinds.has(pattern.split(' ', 1).join())),
+        ({ pattern }) =>
+          pattern !== null && (kinds.size === 0 || kinds.has(pattern) || kinds.has(pattern.split(' ', 1).join())),
       );
       for (const client of new Set(own.map((one) => one.client))) clients?.noteSlow(client);
       this.slowCall = count === 0 ? 'first' : 'later';
@@ -199,7 +211,7 @@ export class AfterBody {
         this.remarks.push(notJudged('the wait for other clients, behind one whose wait is accepted'));
     };
     const answers = await callWhileAway(calls, repeated, {
-      ...{ limitMs: waitLimitMs(withinMs, usual.tookMs), forMs: round.outage.forMs ?? 0, onSlow },
+      ...{ limitMs: waitLimitMs(withinMs, usual.tookMs), forMs: round.outage.forMs ?? 0, hasSeries, onSlow },
       excusedMs: (sinceMs) => waits.untilMs(sinceMs),
     });
     const mistake = answers
@@ -207,6 +219,7 @@ export class AfterBody {
       .find(Boolean);
     if (mistake !== undefined && usual.problem === null && this.harness.isRunning)
       this.fail({ error: mistake }, false, true);
+    if (kinds.size === 0 && this.slowCall === null) this.remarks.push(UNSENT);
     this.noteAnswers(answers, faulted);
   }
 
@@ -241,6 +254,7 @@ export class AfterBody {
       };
     const excuses = excusesOf(recovery, this.run);
     this.hasExcuses = excuses.length > 0;
+    this.mayLackData = this.hasExcuses || recovery.calls.some(reachesRedis);
     this.remarks.push(...excuses);
     if (outage?.fault === 'emptied' && this.workedAgain.hasRecovered === undefined)
       this.remarks.push(unjudgedEmptied(first?.problem ?? null, this.run));

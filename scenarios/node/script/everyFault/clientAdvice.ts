@@ -60,24 +60,26 @@ const ioredisSilenceCure = (client: StuckClient, isValkey: boolean): readonly Pl
 };
 
 /** A timeout alone would leave its command in the client's queue, and all of them would hit the returning server. */
-const ioredisWaitCure = (client: StuckClient): readonly PlacedOption[] => {
+const ioredisWaitCure = (client: StuckClient, withinMs: number): readonly PlacedOption[] => {
+  const usual = ADVISED.commandTimeout;
+  const commandTimeout = withinMs > Number(usual.value) ? usual : { ...usual, value: Math.ceil(withinMs / 2) };
   const { finds, options } = client;
   const [timeoutMs, path] = [timeoutMsOf(client), finds === 'cluster' ? ['redisOptions'] : []];
   const timeouts = [
     ...(timeoutMs === null ? [] : [placed(ioredisTimeout(timeoutMs), ...path)]),
-    placed(ADVISED.commandTimeout, ...path),
+    placed(commandTimeout, ...path),
   ];
   // The wait of a client that has these options already has another cause.
   if (finds === 'cluster')
     return options.commandTimeoutIncludesOfflineQueue === false
       ? [...timeouts, placed(ADVISED.commandTimeoutIncludesOfflineQueue), placed(ADVISED.maxRedirections)]
       : [];
-  return options.maxRetriesPerRequest === 0 && options.commandTimeout === ADVISED.commandTimeout.value
+  return options.maxRetriesPerRequest === 0 && options.commandTimeout === commandTimeout.value
     ? []
     : [...timeouts, placed(ADVISED.maxRetriesPerRequest), placed(ADVISED.retryStrategy)];
 };
 
-const ioredisCure = (client: StuckClient, isValkey: boolean): readonly PlacedOption[] => {
+const ioredisCure = (client: StuckClient, isValkey: boolean, withinMs: number): readonly PlacedOption[] => {
   const { symptom, file, finds, options, defaults, isRefusalWrapped } = client;
   switch (symptom) {
     case 'gaveUp':
@@ -94,7 +96,7 @@ const ioredisCure = (client: StuckClient, isValkey: boolean): readonly PlacedOpt
     case 'unsubscribed':
       return finds !== 'cluster' && options.autoResubscribe === false ? [placed(ADVISED.autoResubscribe)] : [];
     case 'slow':
-      return ioredisWaitCure(client);
+      return ioredisWaitCure(client, withinMs);
     case 'waiting':
     case 'listening':
       return ioredisSilenceCure(client, isValkey);
@@ -128,11 +130,16 @@ const nodeRedisCure = (client: StuckClient): readonly PlacedOption[] => {
   return timingOut(timeoutMs);
 };
 
-/** Returns the advice for those clients that an option cures. `fault` has left them stuck. */
-export const adviceFor = (clients: readonly StuckClient[], fault: string): readonly ClientAdvice[] =>
+/** Returns the advice for those clients that an option cures. `fault` has left them stuck, and `withinMs` is the test's own limit. */
+export const adviceFor = (
+  clients: readonly StuckClient[],
+  fault: string,
+  withinMs: number = Infinity,
+): readonly ClientAdvice[] =>
   clients.flatMap((client) => {
     const { file, machine, line, opener, connectionName, symptom } = client;
     const library = /\/(ioredis|iovalkey)[^/]*\/built\//.exec(file)?.[1] ?? 'node-redis';
-    const options = library === 'node-redis' ? nodeRedisCure(client) : ioredisCure(client, library === 'iovalkey');
+    const options =
+      library === 'node-redis' ? nodeRedisCure(client) : ioredisCure(client, library === 'iovalkey', withinMs);
     return options.length === 0 ? [] : { library, machine, line, opener, connectionName, symptom, fault, options };
   });

@@ -58,6 +58,8 @@ export interface SweepTarget {
   readonly baseline: UsualRecovery | null;
   /** Set if an outage comes after the body, because it was too early for a connection in the previous run. */
   readonly isLate?: true;
+  /** Set if the series of calls while the servers are away is left out, since it may have used up the test's data. */
+  readonly isSparing?: true;
   /** The outages after the body that may follow this one in the same world. */
   readonly following?: readonly PlannedOutage[];
 }
@@ -318,6 +320,7 @@ export class EveryFault {
     const killed = killedMachineOf(fault);
     return {
       ...{ baseline, round, call, started, waits: this.waits, clients: this.clients },
+      hasSeries: target.isSparing !== true,
       killedTask: killed === null || programs.runsOn(killed) ? null : killed,
       finish: async (clock, during) => {
         if (round.isPostponed) harness.extendLimit((fault.forMs ?? 0) + recoveryMsMax(fault));

@@ -50,8 +50,8 @@ export interface FailureKind extends Pick<FailedTrial, 'number' | 'acceptance'> 
   readonly messages: readonly [FailureMessage, ...FailureMessage[]];
   /** The options that cure the clients which any of its faults has left stuck. */
   readonly advice: ClientAdvice[];
-  /** The call of `sim` that repeats it. */
-  readonly regression: string;
+  /** The call of `sim` that repeats it, or one for each of its outages. */
+  readonly regressions: Set<string>;
   readonly isRecovery: boolean;
   /** Whether a call has waited too long while Redis was away. */
   readonly isSlow: boolean;
@@ -119,7 +119,7 @@ const failureKindOf = (
   return {
     number,
     acceptance,
-    regression: regressionCall(result, trial),
+    regressions: new Set([regressionCall(result, trial)]),
     isRecovery: result.failure?.isRecovery === true && !isOfCaller(result),
     isSlow: result.sweep.afterBody.slowCall !== null,
     isRecorded: result.runner.hasRecorded,
@@ -165,8 +165,11 @@ export class FailureKinds implements FailureList {
     const isAlike = ({ pattern }: FailureMessage, index: number): boolean =>
       (index === 0 && result.failure?.isInvariant === true) || matchesMessage(pattern, texts[index] ?? '');
     const known = this.#kinds.find((one) => one.key === key && one.kind.messages.every(isAlike));
-    const advice = result.sweep.hasInjected ? adviceFor(result.sweep.clients?.stuck ?? [], trial.fault.fault) : [];
+    const advice = result.sweep.hasInjected
+      ? adviceFor(result.sweep.clients?.stuck ?? [], trial.fault.fault, trial.call.options.withinMs)
+      : [];
     known?.kind.advice.push(...advice);
+    if (isOutage(trial.fault)) known?.kind.regressions.add(regressionCall(result, trial));
     if (known !== undefined) return void known.kind.faults.push(trial.fault);
     const described = failureKindOf(this.#setup, result, trial, this.size === 0);
     const isAcceptable = !described.isRecorded && described.sequel !== null;

@@ -1,6 +1,7 @@
 /** The one call of `sim` that repeats a failure of a sweep. `fn` stands for the tested function. */
 import { inspect } from 'node:util';
 import { inexcusableIn } from '../../errors/errorKinds.ts';
+import { hasRandomId } from '../../sweep/acceptance.ts';
 import { WITHIN_MS } from '../../sweep/awayCalls.ts';
 import { isOutage } from '../../sweep/round.ts';
 import type { PlannedFault } from '../../sweep/sweepPlan.ts';
@@ -32,5 +33,10 @@ export const regressionCall = ({ failure, sweep }: ScriptResult, { call, fault }
   if (!isSlow && (isRefused || failure?.isRecovery === true))
     return callText('everyFault(fn', { kinds: [fault.fault], withinMs, optional });
   const options = optionsFor(call.round.world, fault);
-  return callText(`outage('${fault.fault}', fn`, { ...options, ...(isSlow && { withinMs: withinMs ?? WITHIN_MS }) });
+  const hint = hasRandomId(options.key ?? '') ? ' // This key varies, so pass the one that fn uses.' : '';
+  const text = callText(`outage('${fault.fault}', fn`, {
+    ...options,
+    ...(isSlow && { withinMs: withinMs ?? WITHIN_MS }),
+  });
+  return text + hint;
 };

@@ -129,7 +129,10 @@ const acceptLines = (group: FailureGroup, swept: Swept): readonly string[] => {
 
 const storyOf = (faults: readonly Trial[]): readonly string[] => {
   const [first] = faults as [Trial];
-  if (isOutage(first)) return [...new Set(faults.filter(isOutage).map(outageSentence))];
+  if (isOutage(first))
+    return faults
+      .filter(isOutage)
+      .map((one) => `${faults.length === 1 ? '' : `${outageText(one)}: `}${outageSentence(one)}`);
   const lengths = atCommands(faults).flatMap(({ command, forMs }) =>
     command === first.command && forMs ? lengthText(forMs) : [],
   );
@@ -149,7 +152,7 @@ const groupLines = (group: FailureGroup, swept: Swept): readonly string[] => {
       'Also with',
       others.map((other) => headingOf(other, swept)),
     ),
-    row('As a test', kind.regression),
+    ...rows('As a test', [...kind.regressions]),
     ...(sequel === null ? [] : acceptLines(group, swept)),
     saved?.problem === undefined ? '' : row('Recording', `not saved: ${saved.problem}`),
   ].filter((line) => line !== '');
@@ -179,7 +182,7 @@ const dataOf = (kind: FailureKind, swept: Swept, seed: number): readonly TestFai
   const [first] = faults as [Trial];
   const failure = {
     ...{ seed, fault: first.fault, faultNumber: number, command: isOutage(first) ? null : commandText(first) },
-    ...{ sourceLine: line ?? null, regression: kind.regression, recording: saved?.file ?? null },
+    ...{ sourceLine: line ?? null, regression: [...kind.regressions].join('\n'), recording: saved?.file ?? null },
   };
   const entries = entriesOf(kind, swept);
   return messages.map(({ text }, index) => ({
@@ -221,9 +224,10 @@ export const explainSweep = async (
   const ways = groups.length === failed ? '' : `, in ${counted(groups.length, 'way')}`;
   const which = tried.length === 1 ? 'this fault' : `${failed} of ${sweptText(tried)}${ways}`;
   const accepted = excused.size === 0 ? '' : ` It accepts ${counted(excused.size, 'other failure')}.`;
+  const bailed = skipped.length === 0 ? '' : ' FAULTLINE_BAIL has ended the sweep there.';
   const opening = [
     [
-      `With seed ${seed}, the test passes without a fault, but fails with ${which}.${accepted} ${sweeps.seedShardSentence()}`.trimEnd(),
+      `With seed ${seed}, the test passes without a fault, but fails with ${which}.${bailed}${accepted} ${sweeps.seedShardSentence()}`.trimEnd(),
     ],
     await outlivingLines(setup, { seed, faults: null }),
   ];
@@ -232,7 +236,7 @@ export const explainSweep = async (
     found.some(({ isSlow, advice }) => isSlow && advice.every(({ symptom }) => symptom !== 'slow'))
       ? DEADLINE_LINES
       : [],
-    actionLines(kinds[0]?.actions ?? [], 'What the test did in the first of these:').map((line) =>
+    actionLines(kinds[0]?.actions ?? [], `What the test did with fault ${kinds[0]?.number}:`).map((line) =>
       origins.scriptNames.named(line),
     ),
     repeatLines(setup, kinds, seed),

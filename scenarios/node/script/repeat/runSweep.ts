@@ -33,6 +33,7 @@ import { outageRowOf } from '../everyFault/outageRow.ts';
 import type { OutageRow } from '../../../../sim/model/results/testActions.ts';
 import { FailedFaults } from './failedFaults.ts';
 import { canShareWorld, nextTurns, passedIn, turnsOf, violatesInvariant } from './sharedWorld.ts';
+import { withoutSeriesIfNeeded } from './usedUpData.ts';
 import { causeOf, foundLine } from './foundFailure.ts';
 import type { Share } from './share.ts';
 
@@ -351,7 +352,7 @@ export class Sweeps {
     const result = await run({ ...target, following: others.map(({ fault }) => fault as PlannedOutage) });
     const { afterBody, round } = result.sweep;
     if (afterBody.survived.length === 0) {
-      const first = this.attemptOf(target, result, ended);
+      const first = this.attemptOf(target, await withoutSeriesIfNeeded(target, result, run), ended);
       // A second outage in the same run could undo the first.
       const isTooEarly = target.baseline !== null && round?.isTooEarly === true;
       if (!isTooEarly || first.verdict === 'void' || first.verdict === 'failed')
