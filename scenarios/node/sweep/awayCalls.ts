@@ -52,7 +52,7 @@ export const callWhileAway = async (
     return answer;
   };
   await call();
-  for (let count = 0; hasSeries && count < SERIES.calls && clock.nowMs() < startMs + SERIES.ms; count++) await call();
+  for (let left = hasSeries ? SERIES.calls : 0; left > 0 && clock.nowMs() < startMs + SERIES.ms; left--) await call();
   if (!isSlow) await clock.sleep(Math.max(0, startMs + LATE_MS - clock.nowMs()));
   // A call that has waited for the client's next attempt was lucky. One that follows it waits for the whole pause.
   if (((await call())?.tookMs ?? 0) > WAITED_MS + 2 * repeated.tookMs) await call();
