@@ -279,7 +279,7 @@ describe('the routes of a sweep', () => {
     expect(await round(live, { number: 1 }, () => old.get('a'))).toMatchObject({
       fault: { kind: 'silent' },
       applies: true,
-      python: expect.arrayContaining(["faultline.inject('kill', 'n1', silently=True)"]),
+      python: ["for fault in faultline.every_fault(kinds=['silent']):"],
     });
     expect(await post(live, 'check')).toMatchObject({ hang: expect.stringContaining('300 ms for a reply to GET a') });
     expect(await connect(live).info('replication')).toContain('master_link_status:up');
