@@ -51,8 +51,12 @@ describe('a call that waits', () => {
     await run(sweeping(PATIENT, get, { ...AWAY, withinMs: Infinity }));
     const error = await failureOf(sweeping(PROMPT, get, { kinds: ['frozen'], withinMs: 500 }));
     expect(messagesOf(error)).toEqual(['While Redis was away, a call waited more than 500 ms for GET k']);
-    expect(error.message).not.toContain('Advice');
-    expect(error.message).toContain('Give the call a deadline of its own');
+    const thrice = (redis: Redis) => get(redis).catch(() => get(redis).catch(() => get(redis)));
+    const { message } = await failureOf(
+      sweeping({ ...PROMPT, commandTimeout: 250 }, thrice, { kinds: ['frozen'], withinMs: 500 }),
+    );
+    expect(message).not.toContain('Advice');
+    expect(message).toContain('Give the call a deadline of its own');
     expect((await failureOf(sweeping(PROMPT, get, { withinMs: 0 }))).message).toMatch(/withinMs.*positive number/);
   });
 

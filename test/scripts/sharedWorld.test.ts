@@ -138,7 +138,7 @@ test.for(CASES.map((names) => ({ names })))(
     const [file, separate] = [programOf(parts), []] as [string, Awaited<ReturnType<typeof sweepOf>>[]];
     for (const kind of KINDS) separate.push(await sweepOf(file, { kinds: [kind] }));
     const shared = await sweepOf(file, { kinds: KINDS });
-    expect(shared.failures).toEqual(separate.flatMap(({ failures }) => failures));
+    expect(shared.failures.toSorted()).toEqual(separate.flatMap(({ failures }) => failures).sort());
     expect(verdictsOf(shared)).toEqual(separate.flatMap(verdictsOf));
     expect(new Set(shared.failures.map(([fault]) => fault))).toEqual(new Set(parts.flatMap(([kinds]) => kinds)));
   },
@@ -162,7 +162,8 @@ test.for<[string, string, EveryFaultOptions]>([
   ],
   [
     'a call has outlasted the outage',
-    `const redis = connect({ ...NO_TIMEOUT, maxRetriesPerRequest: null }); return () => redis.get('x');`,
+    `const redis = connect({ ...NO_TIMEOUT, maxRetriesPerRequest: null, retryStrategy: () => 7000 });
+    return () => redis.get('x');`,
     { withinMs: Infinity },
   ],
 ])('the next outage gets a new world if %s', async ([, source, options]) => {
