@@ -270,7 +270,7 @@ describe('a test fails', () => {
         expect(await sim.node('n1').call('TTL', 'n')).toBeGreaterThan(0);
       });
       expect(message).toMatch(
-        new RegExp(`${kind} at ${name} n.*program-\\d+\\.ts:${line}\n.*\n.*\n.*expected -1 to be greater than 0`),
+        new RegExp(`${kind} at ${name} n.*program-\\d+\\.ts:${line} .*\n.*\n.*\n.*expected -1 to be greater than 0`),
       );
     },
   );
